@@ -72,9 +72,9 @@ type raised struct {
 // Schema implements resource.Provider.
 func (r raised) Schema() *resource.Schema { return r.schema }
 
-// Held implements resource.LingeringProvider.
-func (r raised) Held(ctx context.Context, key resource.Key, params value.Map) (string, error) {
-	return resource.Held(ctx, r.Provider, key, params)
+// StillUsed implements resource.LingeringProvider.
+func (r raised) StillUsed(ctx context.Context, key resource.Key, params value.Map) (string, error) {
+	return resource.StillUsed(ctx, r.Provider, key, params)
 }
 
 // Body implements resource.Bodied. A provider that cannot tell what it sends has no body, so its token is never used again.

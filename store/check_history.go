@@ -129,13 +129,13 @@ func (c *checker) checkLocks() error {
 }
 
 func (c *checker) checkRuns() error {
-	return checkEach(c, bucketRuns, func(e *record.Run) record.StackID { return e.Stack },
-		func(f record.Flaw, _ record.StackID, rest string, e *record.Run) {
+	return checkEach(c, bucketRuns, func(run *record.Run) record.StackID { return run.Stack },
+		func(f record.Flaw, _ record.StackID, rest string, run *record.Run) {
 			c.runs[rest] = true
-			c.runs[e.ID] = true
-			if e.ID != rest {
+			c.runs[run.ID] = true
+			if run.ID != rest {
 				f.Kind = record.FlawKey
-				f.Text = fmt.Sprintf("its content says run %s", e.ID)
+				f.Text = fmt.Sprintf("its content says run %s", run.ID)
 				c.add(f)
 			}
 		})

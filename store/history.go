@@ -47,23 +47,23 @@ func (v *view) Steps(s record.StackID, from uint64, limit int) ([]record.Step, e
 }
 
 // PutRun writes the summary of a run of the fence's stack.
-func (t *tx) PutRun(e record.Run) error {
-	if err := t.checkStack("run "+e.ID, e.Stack); err != nil {
+func (t *tx) PutRun(run record.Run) error {
+	if err := t.checkStack("run "+run.ID, run.Stack); err != nil {
 		return err
 	}
-	if e.ID == "" {
+	if run.ID == "" {
 		return errors.New("write run: it has no ID")
 	}
-	return t.putRun(e)
+	return t.putRun(run)
 }
 
-func (t *tx) putRun(e record.Run) error {
-	return t.put(bucketRuns, runKey(e.Stack, e.ID), e)
+func (t *tx) putRun(run record.Run) error {
+	return t.put(bucketRuns, runKey(run.Stack, run.ID), run)
 }
 
 var runTable = table[record.Run]{
 	bucket:  bucketRuns,
-	stackOf: func(e *record.Run) record.StackID { return e.Stack },
+	stackOf: func(run *record.Run) record.StackID { return run.Stack },
 	order:   oldestFirst,
 }
 

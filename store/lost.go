@@ -60,8 +60,8 @@ func (s *Store) UnknownRuns(ctx context.Context, stack record.StackID) (files []
 				return err
 			}
 			for _, run := range runs {
-				accountsForRun := func(e record.Run) bool { return e.ID == run }
-				rebuiltSince := func(e record.Run) bool { return s.beforeRebuild(run, e) }
+				accountsForRun := func(other record.Run) bool { return other.ID == run }
+				rebuiltSince := func(other record.Run) bool { return s.beforeRebuild(run, other) }
 				if !slices.ContainsFunc(known, accountsForRun) && !slices.ContainsFunc(known, rebuiltSince) {
 					files = append(files, filepath.Join(s.dir, spoolDir, run+spoolExt))
 				}
@@ -104,14 +104,14 @@ func (s *Store) importUnknownRuns(events map[string]string) error {
 }
 
 // beforeRebuild reports whether e rebuilt the stack after a run's last event, and so found what that run created.
-func (s *Store) beforeRebuild(run string, e record.Run) bool {
-	if e.Verb != record.VerbRebuild || e.Ended.IsZero() || e.Exit != 0 {
+func (s *Store) beforeRebuild(run string, other record.Run) bool {
+	if other.Verb != record.VerbRebuild || other.Ended.IsZero() || other.Exit != 0 {
 		return false
 	}
 	var line []byte
 	var last struct{ At time.Time } // not the file's time, which a copy of the folder changes
 	_, err := s.ReadSpool(run, 0, func(b []byte) { line = b })
-	return err == nil && json.Unmarshal(line, &last) == nil && last.At.Before(e.Began)
+	return err == nil && json.Unmarshal(line, &last) == nil && last.At.Before(other.Began)
 }
 
 // stackOfSpool is spoolStack, but reads a run's first event only once. Each stack of an app asks about all event files,

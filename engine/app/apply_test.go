@@ -141,7 +141,7 @@ func cleanUp(t *testing.T) {
 		content += "  " + id + ": {Type: AWS::Logs::LogGroup, DeletionPolicy: Retain}\n"
 	}
 	w.apply(0, w.plan(content))
-	w.apply(0, w.plan(rest), plan.GrantDelete)
+	w.apply(0, w.plan(rest), plan.ApprovalDelete)
 	c := w.plan("Resources: {Topic: {Type: AWS::SNS::Topic}}")
 	w.apply(deploy.ExitBlocked, c)
 	id := c.Plan.Stack

@@ -73,7 +73,7 @@ func inApp(t *testing.T, prepare func(*world), test func(*appWorld)) {
 func (w *appWorld) deploy(a *App, targets ...string) {
 	w.t.Helper()
 	p := must(a.Runner.Propose(w.ctx, must(a.Planner.Open(w.ctx, command.Invocation{Verb: command.Deploy, Targets: targets}))))
-	p.Given.GiveAll(p.Plan, plan.GrantChange)
+	p.Given.GiveAll(p.Plan, plan.ApprovalChange)
 	must(a.Runner.Run(w.ctx, p, runner.Hooks{Ended: func(run *runner.StackRun) {
 		if !run.Succeeded() {
 			w.t.Errorf("%s: %v %+v", run.Step.Path, run.Err, run.Result)

@@ -38,7 +38,7 @@ func TestOnlyAHarmfulDeleteNeedsApprovalForDataLoss(t *testing.T) { // S25, S48
 				w.apply(0, w.plan(strings.Replace(thingOfSize(size+", "+c.properties), "::Thing", "::"+c.typ, 1)))
 			}
 			removal := w.plan(function).Plan
-			losesData := removal.Item("Thing", 2).Asks(plan.GrantDataLoss)
+			losesData := removal.Item("Thing", 2).Asks(plan.ApprovalDataLoss)
 			keepsOld := removal.Item("Thing", 1) != nil
 			if sent := len(w.requestsFor("Invoke")); sent != 2 || losesData != c.losesData || keepsOld != c.keepsOld {
 				t.Errorf("%+v: %d requests, loses data %t, keeps the old ID %t", c, sent, losesData, keepsOld)
@@ -82,7 +82,7 @@ func TestAFailedDeleteOfAFailedCreateBecomesAnOrphan(t *testing.T) { // S48
 				got = append(got, r.RequestType+" "+size)
 				r.Answer(map[string]any{"Status": map[string]string{"good": "SUCCESS", "bad": "FAILED"}[size]})
 			})
-			all := []plan.Grant{plan.GrantReplace, plan.GrantDeleteFirst, plan.GrantDelete, plan.GrantDataLoss}
+			all := []plan.Approval{plan.ApprovalReplace, plan.ApprovalDeleteFirst, plan.ApprovalDelete, plan.ApprovalDataLoss}
 			w.apply(deploy.ExitError, w.plan(thingOfSize("bad")))
 			w.apply(0, w.plan(next), all...)
 			w.apply(0, w.plan(logGroup), all...)

@@ -40,9 +40,9 @@ func (w *world) respondAfter(d time.Duration) {
 
 // runApproved runs a change with --yes, whatever its exit code.
 func (w *world) runApproved(c *prepare.Change, ctl prepare.Control) runner.Result {
-	grants := plan.Grants{}
-	grants.GiveAll(c.Plan, plan.GrantChange)
-	return must(w.Runner.RunAlone(w.ctx, c, grants.Approvals(c.Plan), ctl))
+	approvals := plan.Approvals{}
+	approvals.GiveAll(c.Plan, plan.ApprovalChange)
+	return must(w.Runner.RunAlone(w.ctx, c, approvals.Items(c.Plan), ctl))
 }
 
 func TestStacksSendOneRequestAtATimeForOneTarget(t *testing.T) { // S39
@@ -53,7 +53,7 @@ func TestStacksSendOneRequestAtATimeForOneTarget(t *testing.T) { // S39
 			w.write("reclaim.yaml", "stacks: {a: {template: app.yaml}, b: {template: app.yaml}}")
 			w.write("app.yaml", function+customResource("Thing", "ServiceTimeout: 90, BucketName: "+bucket))
 			p := must(w.Runner.Propose(w.ctx, must(w.Planner.Open(w.ctx, command.PlanOf("reclaim.yaml", "")))))
-			p.Given.GiveAll(p.Plan, plan.GrantChange)
+			p.Given.GiveAll(p.Plan, plan.ApprovalChange)
 			must(w.Runner.Run(w.ctx, p, runner.Hooks{}))
 			sent := w.requestsFor("Invoke")
 			if len(sent) != 2 || len(w.checkedOrphans()) > 0 {
@@ -201,8 +201,8 @@ func TestAnOldDefaultID(t *testing.T) { // S48
 	testtool.Long(t)
 	for name, test := range map[string]func(*defaultIDWorld){
 		"is deleted if that is approved": func(w *defaultIDWorld) {
-			approval := plan.Approval{ID: "Thing", Grants: []plan.Grant{plan.GrantChange, plan.GrantReplace, plan.GrantDataLoss}}
-			must(w.Runner.RunAlone(w.ctx, w.plan(thingOfSize("2")), []plan.Approval{approval}, prepare.Control{}))
+			approval := plan.ApprovedItem{ID: "Thing", Approvals: []plan.Approval{plan.ApprovalChange, plan.ApprovalReplace, plan.ApprovalDataLoss}}
+			must(w.Runner.RunAlone(w.ctx, w.plan(thingOfSize("2")), []plan.ApprovedItem{approval}, prepare.Control{}))
 			w.wantDeleted("1")
 		},
 		"is otherwise an orphan that can be deleted later": func(w *defaultIDWorld) {
@@ -211,7 +211,7 @@ func TestAnOldDefaultID(t *testing.T) { // S48
 			o := w.onlyOrphan()
 			w.resolve(o, action.Delete)
 			removal := must(w.Planner.PlanRemoval(w.ctx, o.Stack, record.Ref{ID: o.ID, Gen: o.Gen}))
-			w.apply(0, removal, plan.GrantDelete, plan.GrantDataLoss)
+			w.apply(0, removal, plan.ApprovalDelete, plan.ApprovalDataLoss)
 			w.wantDeleted("1")
 		},
 		"is no orphan once the handler returns to it": func(w *defaultIDWorld) {

@@ -64,7 +64,7 @@ func TestADuplicateKeepsItsOwnNameOnceTheRecordedOneIsDeleted(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w, typ := newWorld(t), "AWS::ApiGatewayV2::Api"
 		w.unanswered(keyedByService[typ], typ, awssim.ExecutedLate, time.Hour, action.Retry)
-		w.apply(0, w.plan(logGroup), plan.GrantDelete)
+		w.apply(0, w.plan(logGroup), plan.ApprovalDelete)
 		time.Sleep(time.Hour)
 		if o := w.onlyOrphan(); !o.Seen.Duplicate || o.Physical != w.cloud.State().Apis[0].ID || o.Tombstone.Why == record.WhyLate {
 			t.Errorf("%+v: %+v", o, o.Seen)

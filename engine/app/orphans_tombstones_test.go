@@ -163,7 +163,7 @@ func TestAReclaimedResourceNeedsNoChange(t *testing.T) {
 						t.Errorf("%s: %s %v: %s", it.ID, it.Action, it.Calls, it.Detail)
 					}
 				}
-				w.apply(0, c, plan.GrantDelete, plan.GrantDataLoss)
+				w.apply(0, c, plan.ApprovalDelete, plan.ApprovalDataLoss)
 			})
 		})
 	}
@@ -178,7 +178,7 @@ func TestATombstoneBesideANewerResourceSuggestsOnlyWhatWorks(t *testing.T) {
 		if next := w.onlyOrphan().Next; !strings.Contains(next[0], "Keep reclaim") {
 			t.Errorf("while it can be reclaimed: %q", next)
 		}
-		w.apply(0, w.plan(content), plan.GrantDelete, plan.GrantDataLoss)
+		w.apply(0, w.plan(content), plan.ApprovalDelete, plan.ApprovalDataLoss)
 		o := w.onlyOrphan()
 		_, err := w.Repair.CheckTombstones(w.ctx, []repair.Orphan{o}, action.Reclaim)
 		if text := fmt.Sprint(err); strings.Contains(text, "Keep delete") || !strings.Contains(text, "reclaim rollback e-") {

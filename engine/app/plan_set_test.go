@@ -89,7 +89,7 @@ func TestStacksThatAddToOneFunctionTakeTurnsAtIt(t *testing.T) { // S39, S71
 		r := must(w.Planner.Open(w.ctx, command.PlanOf("reclaim.yaml", "")))
 		w.cloud.AddFault(awssim.Fault{Operation: "AddPermission", Kind: awssim.AnsweredLate, Delay: time.Second, Times: -1})
 		p := must(w.Runner.Propose(w.ctx, r))
-		p.Given.GiveAll(p.Plan, plan.GrantChange)
+		p.Given.GiveAll(p.Plan, plan.ApprovalChange)
 		must(w.Runner.Run(w.ctx, p, runner.Hooks{}))
 		added := lists.Filter(w.cloud.Log(), func(r awssim.Request) bool { return r.Operation == "AddPermission" })
 		if len(added) != 2 || added[1].At.Sub(added[0].At) < time.Second {
@@ -109,7 +109,7 @@ func TestNoStackStartsWhileAFailedOneFinishesItsCalls(t *testing.T) {
 		w.cloud.AddFault(awssim.Fault{Operation: "CreateTopic", Kind: awssim.AnsweredLate, Delay: 8 * time.Second})
 		w.cloud.AddFault(awssim.Fault{Operation: "CreateLogGroup", Kind: awssim.AnsweredLate, Delay: 16 * time.Second})
 		p := must(w.Runner.Propose(w.ctx, must(w.Planner.Open(w.ctx, command.Invocation{Verb: command.Deploy, Targets: []string{"reclaim.yaml"}}))))
-		p.Given.GiveAll(p.Plan, plan.GrantChange)
+		p.Given.GiveAll(p.Plan, plan.ApprovalChange)
 		rest := must(w.Runner.Run(w.ctx, p, runner.Hooks{})).Rest
 		if rest == nil || !slices.Equal(prepare.Paths(rest.Members), []string{"web"}) {
 			t.Errorf("want web left over, got %+v", rest)

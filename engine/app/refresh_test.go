@@ -141,10 +141,10 @@ func TestOnlyReadsEveryEditAndSendsItsSelection(t *testing.T) { // S69
 			announced = len(began.Items)
 		}
 	})
-	grants := plan.Grants{}
-	grants.GiveAll(c.Plan, plan.GrantChange)
+	approvals := plan.Approvals{}
+	approvals.GiveAll(c.Plan, plan.ApprovalChange)
 	calls := w.callsOf(func() {
-		must(w.Runner.RunAlone(w.ctx, c, grants.Approvals(c.Plan), prepare.Control{Sink: sink}))
+		must(w.Runner.RunAlone(w.ctx, c, approvals.Items(c.Plan), prepare.Control{Sink: sink}))
 	})
 	if announced != 1 {
 		t.Errorf("the run announced %d changes, want only that of its selection", announced)

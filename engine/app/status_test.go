@@ -21,7 +21,7 @@ Resources:
 		w.apply(0, w.plan(content))
 		c := w.plan(content, "More=yes")
 		id, run := c.Plan.Stack, w.apply(0, c).RunID
-		w.apply(0, w.planOne(command.Invocation{Verb: command.Rollback, Targets: []string{run}}), plan.GrantDelete)
+		w.apply(0, w.planOne(command.Invocation{Verb: command.Rollback, Targets: []string{run}}), plan.ApprovalDelete)
 		if args := must(w.StackInfo.Status(w.ctx, id)).Replan.Args(); slices.Contains(args, "More=yes") {
 			t.Errorf("status suggests %q", args)
 		}

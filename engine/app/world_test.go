@@ -67,13 +67,13 @@ func (w *world) planOne(inv command.Invocation) *prepare.Change {
 }
 
 // apply runs a change with --yes and more grants, and checks the exit code.
-func (w *world) apply(exit int, c *prepare.Change, more ...plan.Grant) runner.Result {
+func (w *world) apply(exit int, c *prepare.Change, more ...plan.Approval) runner.Result {
 	w.t.Helper()
-	g := plan.Grants{}
-	for _, grant := range append(more, plan.GrantChange) {
-		g.GiveAll(c.Plan, grant)
+	given := plan.Approvals{}
+	for _, approval := range append(more, plan.ApprovalChange) {
+		given.GiveAll(c.Plan, approval)
 	}
-	r := must(w.Runner.RunAlone(w.ctx, c, g.Approvals(c.Plan), prepare.Control{}))
+	r := must(w.Runner.RunAlone(w.ctx, c, given.Items(c.Plan), prepare.Control{}))
 	if r.Exit != exit {
 		w.t.Fatalf("want exit %d, got %+v", exit, r)
 	}

@@ -114,11 +114,11 @@ func (s *Subject) recogniseRetained(it *plan.Item, obs *resource.Observation) {
 	switch {
 	case !isNoted || isClaimed:
 	case s.fate().Kind == state.LetGo: // Nothing says that it ever was the resource's.
-		it.Also(words.NameHeldByLetGo.With())
+		it.Also(words.NameTakenByLetGo.With())
 	default:
 		it.Retained = it.Physical
 		it.RetainedDiffers = s.wouldReplace(tombstone)
-		it.Also(words.NameHeldByRetained.With())
+		it.Also(words.NameTakenByRetained.With())
 	}
 }
 
@@ -134,7 +134,7 @@ func (s *Subject) idToCome() words.Message {
 }
 
 func (s *Subject) planCreate(it *plan.Item, why ...words.Message) {
-	it.Act(action.Create, plan.GrantChange, why...)
+	it.Act(action.Create, plan.ApprovalChange, why...)
 	it.Calls = s.createCalls(s.Desired)
 }
 
@@ -187,7 +187,7 @@ func (s *Subject) decideUncertain(it *plan.Item) {
 	}
 	switch f.Verdict {
 	case verdict.Ours, verdict.Presumed, verdict.Adopting:
-		it.Act(action.Reclaim, plan.GrantChange, f.Why...)
+		it.Act(action.Reclaim, plan.ApprovalChange, f.Why...)
 		it.Marks.FollowsFailure = f.Incomplete != ""
 		if c := f.Target(); c != nil && c.Observation != nil {
 			s.planSync(it, c.Observation)
@@ -202,13 +202,13 @@ func (s *Subject) decideUncertain(it *plan.Item) {
 		it.Gen = s.LastGen + 1
 		s.blockIfKeyTaken(it)
 	case verdict.NotVisible:
-		it.Act(action.Wait, plan.GrantChange, f.Why...)
+		it.Act(action.Wait, plan.ApprovalChange, f.Why...)
 	case verdict.Deleting:
 		if !f.Auto {
 			it.Block(verdict.Uncertain, f.Why...)
 			return
 		}
-		it.Act(action.Wait, plan.GrantChange, f.Why...)
+		it.Act(action.Wait, plan.ApprovalChange, f.Why...)
 	default:
 		it.Block(verdict.Uncertain, f.Why...)
 	}
@@ -265,7 +265,7 @@ func (s *Subject) blockAsTaken(it *plan.Item, holder *resource.Observation) {
 		stack, _, _ := strings.Cut(tags[resource.TagStack], "@")
 		it.Block(verdict.ClaimedTwice, plan.InStack(schema, physical, tags[resource.TagResource], stack))
 	case s.OwnTags(tags) && s.fittingPredecessor() == physical:
-		it.Block(verdict.Foreign, words.NameOfEarlierOne.With(physical, plan.ApprovalLine(plan.GrantAdopt, s.ID, physical)))
+		it.Block(verdict.Foreign, words.NameOfEarlierOne.With(physical, plan.ApprovalLine(plan.ApprovalAdopt, s.ID, physical)))
 		it.Retained = physical
 		it.BesideRetained = true
 	case s.OwnTags(tags):
@@ -280,7 +280,7 @@ func (s *Subject) blockAsTaken(it *plan.Item, holder *resource.Observation) {
 // howToUseAgain says how to use an earlier object instead of the recorded one. The take-over names the object, because
 // a search by tags would find the recorded one too.
 func (s *Subject) howToUseAgain(physical string) words.Message {
-	flags := plan.ApprovalLine(plan.GrantAdopt, s.ID, physical)
+	flags := plan.ApprovalLine(plan.ApprovalAdopt, s.ID, physical)
 	if s.shared.isRollback() {
 		flags = command.Shell("--as-of", s.shared.target) + " " + flags
 	}

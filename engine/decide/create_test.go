@@ -28,16 +28,16 @@ func unrecorded() map[string]decision {
 		"an unknown name does not block the create": {of: wanted(named, func(s *Subject) {
 			s.Desired = s.Desired.With("Name", value.Wait("Other.Name"))
 		}), action: action.Create, needs: change},
-		"S5: an object with our tags is reclaimed with approval": {of: wanted(named, ours), action: action.Reclaim, needs: []plan.Grant{plan.GrantReclaim}},
-		"a reclaim lists the differences": {of: wanted(named, ours, desired("Size", 4)), action: action.Reclaim, needs: []plan.Grant{plan.GrantReclaim},
+		"S5: an object with our tags is reclaimed with approval": {of: wanted(named, ours), action: action.Reclaim, needs: []plan.Approval{plan.ApprovalReclaim}},
+		"a reclaim lists the differences": {of: wanted(named, ours, desired("Size", 4)), action: action.Reclaim, needs: []plan.Approval{plan.ApprovalReclaim},
 			says: words.ChangesSettings.With("1 property"), check: calls("Update (size and label)")},
 		"an object that needs replacing is reclaimed first": {of: wanted(named, ours, desired("Shape", "square")), action: action.Reclaim,
-			needs: []plan.Grant{plan.GrantReclaim}, says: words.ReplacedNext.With("shape"), check: func(t *testing.T, it plan.Item) {
+			needs: []plan.Approval{plan.ApprovalReclaim}, says: words.ReplacedNext.With("shape"), check: func(t *testing.T, it plan.Item) {
 				if d := cmp.Diff([]value.Path{"Shape"}, it.Cause); d != "" || it.Order != "" {
 					t.Errorf("cause and order %q: %s", it.Order, d)
 				}
 			}},
-		"an object with an assigned ID is found by its tags": {of: wanted(assigned, oneOfThem), action: action.Reclaim, needs: []plan.Grant{plan.GrantReclaim}},
+		"an object with an assigned ID is found by its tags": {of: wanted(assigned, oneOfThem), action: action.Reclaim, needs: []plan.Approval{plan.ApprovalReclaim}},
 		"several tagged objects block": {of: wanted(assigned, two),
 			action: action.Blocked, reason: verdict.Uncertain, says: words.SeveralTagged.With()},
 		"a stranger's object blocks": {of: wanted(named, there(owner())), action: action.Blocked, reason: verdict.Foreign,
@@ -56,8 +56,8 @@ func unrecorded() map[string]decision {
 		"unreadable tags block": {of: wanted(named, there(func(o *resource.Observation) { o.Owner = nil })), action: action.Blocked,
 			reason: verdict.Foreign, says: words.OwnerUnreadable.With()},
 		"a stranger's object is taken over on request": {of: wanted(named, there(owner()), adopt("")),
-			action: action.Adopt, needs: []plan.Grant{plan.GrantAdopt}, says: words.TakenOver.With()},
-		"a take-over can name the ID":      {of: wanted(named, there(owner()), adopt("orders")), action: action.Adopt, needs: []plan.Grant{plan.GrantAdopt}},
+			action: action.Adopt, needs: []plan.Approval{plan.ApprovalAdopt}, says: words.TakenOver.With()},
+		"a take-over can name the ID":      {of: wanted(named, there(owner()), adopt("orders")), action: action.Adopt, needs: []plan.Approval{plan.ApprovalAdopt}},
 		"a take-over of another ID blocks": {of: wanted(named, there(owner()), adopt("other")), action: action.Blocked, reason: verdict.Foreign},
 		"a take-over of a missing ID creates nothing": {of: wanted(named, adopt("ordres")), action: action.Blocked, reason: verdict.ReadFailed,
 			says: words.NothingToTakeOver.With("ordres")},

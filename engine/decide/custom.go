@@ -127,21 +127,21 @@ func (s *Subject) decideCustom(it *plan.Item) {
 	case takesOver && *s.adopt != "" && s.lostTombstone() != nil:
 		// Nothing can check the ID, so a take-over is allowed only where a record was lost.
 		it.Physical = *s.adopt
-		it.Act(action.Adopt, plan.GrantAdopt, words.LostReclaimed.With())
+		it.Act(action.Adopt, plan.ApprovalAdopt, words.LostReclaimed.With())
 	case takesOver && s.lostTombstone() == nil:
 		it.Block(verdict.Unsupported, words.CustomUnreadable.With())
 	case s.Finding != nil:
 		s.finishRequest(it)
 	case r == nil:
-		s.planRequest(it, action.Create, plan.GrantChange)
+		s.planRequest(it, action.Create, plan.ApprovalChange)
 	case r.Incomplete != "":
 		s.planRecreate(it)
 	case s.Custom.Next.Type != "":
 		s.planCustomUpdate(it)
 	case s.justMoved():
-		it.Act(action.Update, plan.GrantChange, s.whereFrom())
+		it.Act(action.Update, plan.ApprovalChange, s.whereFrom())
 	case s.customRecordOutdated(it):
-		it.Act(action.Update, plan.GrantChange, words.CustomRecordOnly.With())
+		it.Act(action.Update, plan.ApprovalChange, words.CustomRecordOnly.With())
 	default:
 		it.Action = action.Noop
 		it.Explain(words.CustomSame.With())
@@ -157,7 +157,7 @@ func (s *Subject) customRecordOutdated(it *plan.Item) bool {
 }
 
 // planRequest fills in an item that sends the next request.
-func (s *Subject) planRequest(it *plan.Item, a action.Kind, needs ...plan.Grant) {
+func (s *Subject) planRequest(it *plan.Item, a action.Kind, needs ...plan.Approval) {
 	next := s.Custom.Next
 	it.Action = a
 	it.Needs = needs
@@ -169,7 +169,7 @@ func (s *Subject) planRequest(it *plan.Item, a action.Kind, needs ...plan.Grant)
 	}
 	if s.Custom.Loss != "" {
 		it.Lose(words.LosesData.With(s.Custom.Loss))
-		it.Needs = append(it.Needs, plan.GrantDataLoss)
+		it.Needs = append(it.Needs, plan.ApprovalDataLoss)
 	}
 }
 
@@ -178,9 +178,9 @@ func (s *Subject) planRequest(it *plan.Item, a action.Kind, needs ...plan.Grant)
 // handler is known to ignore the Delete, or if Reclaim is the handler.
 func (s *Subject) planRecreate(it *plan.Item) {
 	if s.ignoresDelete() || resource.HandledByReclaim(s.Record.Params) {
-		s.planRequest(it, action.Create, plan.GrantChange)
+		s.planRequest(it, action.Create, plan.ApprovalChange)
 	} else {
-		s.planRequest(it, action.Replace, plan.GrantReplace, plan.GrantDeleteFirst)
+		s.planRequest(it, action.Replace, plan.ApprovalReplace, plan.ApprovalDeleteFirst)
 		it.Order = plan.DeleteFirst
 		it.Old = s.Record.Physical
 		it.OldFate = words.DeletedFirst.With(s.Record.Physical).String()
@@ -200,7 +200,7 @@ func (s *Subject) planCustomUpdate(it *plan.Item) {
 		it.Block(verdict.Unsupported, words.CustomFixed.With(resource.ServiceToken))
 		return
 	}
-	s.planRequest(it, action.Update, plan.GrantChange)
+	s.planRequest(it, action.Update, plan.ApprovalChange)
 	for _, f := range it.Fields {
 		it.MaybeReplace = append(it.MaybeReplace, f.Path)
 	}
@@ -246,7 +246,7 @@ func (s *Subject) finishRequest(it *plan.Item) {
 		it.Block(verdict.Uncertain, f.Why...)
 		return
 	}
-	it.Needs = []plan.Grant{plan.GrantChange}
+	it.Needs = []plan.Approval{plan.ApprovalChange}
 	if s.Custom.Next.Type == resource.UpdateRequest {
 		s.planCustomUpdate(it)
 		if it.Action == action.Blocked {
@@ -268,17 +268,17 @@ func (s *Subject) removeCustom(it *plan.Item, policy string) {
 	case s.Finding != nil && !s.Finding.Auto:
 		it.Block(verdict.Uncertain, s.Finding.Why...)
 	case state.Keeps(policy):
-		it.Act(action.Retain, plan.GrantChange, words.CustomRecordOnly.With())
+		it.Act(action.Retain, plan.ApprovalChange, words.CustomRecordOnly.With())
 	case s.Finding == nil && s.replaced() && s.ignoresDelete():
-		it.Act(action.Delete, plan.GrantChange, words.CustomOldIDDropped.With())
+		it.Act(action.Delete, plan.ApprovalChange, words.CustomOldIDDropped.With())
 	case s.IsLeftoverDefaultID():
-		it.Act(action.Retain, plan.GrantChange, words.CustomOldDefaultID.With())
+		it.Act(action.Retain, plan.ApprovalChange, words.CustomOldDefaultID.With())
 	case policy == record.PolicySnapshot:
 		it.Block(verdict.Unsupported, words.CustomNoSnapshot.With())
 	case s.Look.Err != nil:
 		it.Block(verdict.ReadFailed, words.CustomCannotPlan.With(s.Look.Err))
 	default:
-		s.planRequest(it, action.Delete, plan.GrantDelete)
+		s.planRequest(it, action.Delete, plan.ApprovalDelete)
 	}
 }
 

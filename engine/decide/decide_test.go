@@ -19,14 +19,14 @@ type decision struct {
 	of     Subject
 	action action.Kind
 	reason verdict.Kind
-	needs  []plan.Grant
+	needs  []plan.Approval
 	says   words.Message // one of Why, with at least these arguments
 	check  func(*testing.T, plan.Item)
 }
 
 var (
-	change  = []plan.Grant{plan.GrantChange}
-	nothing []plan.Grant
+	change  = []plan.Approval{plan.ApprovalChange}
+	nothing []plan.Approval
 )
 
 func explains(why words.Messages, want words.Message) bool {
@@ -45,7 +45,7 @@ func calls(want ...string) func(*testing.T, plan.Item) {
 
 // noReplacement checks S28.
 func noReplacement(t *testing.T, it plan.Item) {
-	if it.Action == action.Replace || len(it.Cause) > 0 || it.Order != "" || slices.Contains(it.Needs, plan.GrantReplace) {
+	if it.Action == action.Replace || len(it.Cause) > 0 || it.Order != "" || slices.Contains(it.Needs, plan.ApprovalReplace) {
 		t.Errorf("a replacement: %+v", it)
 	}
 }
@@ -124,10 +124,10 @@ func TestEveryDecisionIsComplete(t *testing.T) {
 				if (it.Action == action.Blocked) != (it.Reason != "") || it.Action == action.Blocked && len(it.Calls) > 0 {
 					t.Errorf("%s, reason %q, calls %v", it.Action, it.Reason, it.Calls)
 				}
-				if it.Loss != "" != slices.Contains(it.Needs, plan.GrantDataLoss) { // S25
+				if it.Loss != "" != slices.Contains(it.Needs, plan.ApprovalDataLoss) { // S25
 					t.Errorf("loss %q, needs %v", it.Loss, it.Needs)
 				}
-				if it.Order == plan.DeleteFirst != slices.Contains(it.Needs, plan.GrantDeleteFirst) { // S22
+				if it.Order == plan.DeleteFirst != slices.Contains(it.Needs, plan.ApprovalDeleteFirst) { // S22
 					if it.Action != action.Blocked {
 						t.Errorf("order %q, needs %v", it.Order, it.Needs)
 					}

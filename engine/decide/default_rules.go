@@ -103,12 +103,12 @@ func (s *Subject) rulesOutRestoring(r *record.Record, list OutboundList) bool {
 	return hasInlineRules
 }
 
-// cancelRestoreIfHeld keeps a group closed whose last outbound rule only moves, which it may do to a later stack.
-func (s *Subject) cancelRestoreIfHeld() {
+// cancelRestoreIfRuleMoves keeps a group closed whose last outbound rule only moves, which it may do to a later stack.
+func (s *Subject) cancelRestoreIfRuleMoves() {
 	isOutbound := func(m plan.Member) bool {
 		return s.schemaOf(m.Type).MemberOf.Param == listWithDefault(s.Provider.Schema())
 	}
-	if len(s.sideEffects.restore) > 0 && slices.ContainsFunc(s.heldForSuccessors, isOutbound) {
+	if len(s.sideEffects.restore) > 0 && slices.ContainsFunc(s.keptForSuccessors, isOutbound) {
 		s.sideEffects = sideEffects{sought: true}
 	}
 }

@@ -146,7 +146,7 @@ func (s *Subject) DeleteOf(obs *resource.Observation, consent bool) resource.Del
 	r := s.Record
 	d := resource.Delete{Key: r.Key, Expect: r.Identity, Nonce: r.Nonce, Recorded: r.Params, Consent: consent || s.Superseded(),
 		Snapshot: s.takesSnapshot() && !s.SkipsSnapshot(), Spare: s.Spares(resource.WithDelete), Throwaway: s.Disposable(),
-		Successor: s.successor(), OnlyEmpty: s.Holds.IsEmpty(), Restore: s.sideEffects.restore}
+		Successor: s.successor(), OnlyEmpty: s.Contents.IsEmpty(), Restore: s.sideEffects.restore}
 	// If the record has no identity, the delete expects the one that was just read. If the read has none, it expects none: earlier
 	// releases recorded IDs that are only made of a name, and no read would match those now.
 	//seed:delete-identity

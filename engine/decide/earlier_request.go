@@ -119,7 +119,7 @@ func (s *Subject) CancelsCreate(it *plan.Item) bool {
 		return false
 	}
 	if !s.Wanted {
-		return slices.Contains(it.Needs, plan.GrantDelete)
+		return slices.Contains(it.Needs, plan.ApprovalDelete)
 	}
 	edited := diff.Edited(s.Provider.Schema(), s.Desired, s.Record.Intent.Params, s.Sealer)
 	return len(s.withoutTags(edited)) > 0

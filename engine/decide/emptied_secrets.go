@@ -25,7 +25,7 @@ func (s *Subject) requireConsentToEmpty(it *plan.Item) {
 	}
 	emptied := s.emptiedSecrets("", "", value.OfMap(s.Record.Params), value.OfMap(s.Desired))
 	if len(emptied) > 0 {
-		it.Need(plan.GrantDataLoss)
+		it.Need(plan.ApprovalDataLoss)
 		it.Lose(append(it.Lost, words.LosesByUpdate.With(words.LosesHidden.With(plan.JoinPaths(emptied))))...)
 		it.Also(words.EmptiesHidden.With())
 	}

@@ -169,10 +169,10 @@ func WhyFailed(r *record.Record) words.Message {
 // RemediesForFailure explains what the user can do about a failure for which the run has no remedy.
 func (s *Subject) RemediesForFailure() words.Messages {
 	if s.shared.isRollback() {
-		accepting := s.flags.Line("deploy", "--as-of", s.shared.target, plan.GrantReclaim.Flag(), s.ID+"=reclaim")
+		accepting := s.flags.Line("deploy", "--as-of", s.shared.target, plan.ApprovalReclaim.Flag(), s.ID+"=reclaim")
 		return words.Messages{words.FailureStays.With(accepting)}
 	}
-	remedies := words.Messages{words.NothingToRetry.With(plan.ApprovalLine(plan.GrantReclaim, s.ID, ""))}
+	remedies := words.Messages{words.NothingToRetry.With(plan.ApprovalLine(plan.ApprovalReclaim, s.ID, ""))}
 	if s.Record.Incomplete != "" {
 		remedies = append(remedies, s.howToRemake())
 	}

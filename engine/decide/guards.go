@@ -33,7 +33,7 @@ func (s *Subject) requireGuardConsent(it *plan.Item) {
 func (s *Subject) goWithout(it *plan.Item, why words.Message) {
 	it.Unguarded = append(it.Unguarded, why)
 	if !s.shared.isRollback() {
-		it.Need(plan.GrantUnguarded)
+		it.Need(plan.ApprovalUnguarded)
 	}
 }
 
@@ -74,7 +74,7 @@ func (s *Subject) requireConsentToStart(it *plan.Item, w Work) {
 func (s *Subject) replacesUnguarded() bool {
 	replacement := plan.Item{Action: action.Replace}
 	s.requireGuardConsent(&replacement)
-	return replacement.Asks(plan.GrantUnguarded)
+	return replacement.Asks(plan.ApprovalUnguarded)
 }
 
 // GuardsEdit reports whether the template makes a change of this field require approval: either to run without an

@@ -37,9 +37,9 @@ func (s *Subject) inCloudFormation() bool {
 func (s *Subject) leaveToCloudFormation(it *plan.Item) {
 	switch {
 	case s.inCloudFormation():
-		it.Act(action.Retain, plan.GrantChange, whyStays(s.Record))
+		it.Act(action.Retain, plan.ApprovalChange, whyStays(s.Record))
 	case slices.Contains(s.shared.atStart.Disowned, s.Record.Ref()):
-		it.Act(action.Retain, plan.GrantChange, words.Disowned.With())
+		it.Act(action.Retain, plan.ApprovalChange, words.Disowned.With())
 		it.Marks.Disowned = true
 	case s.needsVerdict():
 		s.remove(it, record.PolicyRetain)
@@ -48,9 +48,9 @@ func (s *Subject) leaveToCloudFormation(it *plan.Item) {
 			it.Marks.RetainedByPolicy = false
 		}
 	case s.shared.atStart.SucceedsImported(s.Record):
-		it.Act(action.Retain, plan.GrantChange, words.RemadeSinceImport.With())
+		it.Act(action.Retain, plan.ApprovalChange, words.RemadeSinceImport.With())
 	default:
-		it.Act(action.Retain, plan.GrantChange, words.AddedSinceImport.With())
+		it.Act(action.Retain, plan.ApprovalChange, words.AddedSinceImport.With())
 	}
 }
 
@@ -88,7 +88,7 @@ func (s *Subject) blockIfInCloudFormation(it *plan.Item) {
 	it.OldFate = ""
 	it.Block(verdict.Unsupported, why.With(ImportCommand(s.flags, s.Stack, s.shared.atStart.TrialImporters...)))
 	it.Marks.BlockedByTrial = true
-	it.Marks.HeldByCloudFormation = endsObject
+	it.Marks.OwnedByCloudFormation = endsObject
 }
 
 // ImportCommand returns the command line that imports a stack or finishes its import. It includes the region, because a

@@ -45,8 +45,8 @@ func (s *Subject) IsUnusedFailedVersion() bool {
 
 // howToRemake returns the message with the flags that delete a partly created object and create it again.
 func (s *Subject) howToRemake() words.Message {
-	remake := plan.Item{ID: s.ID, Needs: s.RemakeGrants()}
-	return words.HalfMadeAgain.With(command.Shell(remake.Approvals(nil)...))
+	remake := plan.Item{ID: s.ID, Needs: s.RemakeApprovals()}
+	return words.HalfMadeAgain.With(command.Shell(remake.FlagsBeyond(nil)...))
 }
 
 // missingTags returns the ownership tags that a partly created or moved object lacks. It returns nil if the object has
@@ -95,7 +95,7 @@ func (s *Subject) noteFailed(it *plan.Item, obs *resource.Observation) {
 	}
 	if it.Action == action.Noop {
 		it.Action = action.Update
-		it.Needs = []plan.Grant{plan.GrantChange}
+		it.Needs = []plan.Approval{plan.ApprovalChange}
 	}
 	switch {
 	case it.Action == action.Update:
@@ -109,5 +109,5 @@ func (s *Subject) noteFailed(it *plan.Item, obs *resource.Observation) {
 
 // GaveUp returns a message with the service's reason for a failed object, and the ways to resolve the failure.
 func GaveUp(id string, obs *resource.Observation) words.Message {
-	return words.ServiceGaveUp.With(obs.NotReady, plan.ApprovalLine(plan.GrantDeleteFirst, id, ""))
+	return words.ServiceGaveUp.With(obs.NotReady, plan.ApprovalLine(plan.ApprovalDeleteFirst, id, ""))
 }

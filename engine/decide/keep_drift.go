@@ -150,7 +150,7 @@ func (s *Subject) blockIfDeleteIsKept(it *plan.Item) {
 func (s *Subject) isExpendable() bool {
 	schema := s.recordedSchema()
 	expires := schema.Expires != nil && schema.Expires(s.Record.Params)
-	return schema.Revision || schema.HoldsLogs || expires || state.Disposable(s.Record)
+	return schema.Revision || schema.ContainsLogs || expires || state.Disposable(s.Record)
 }
 
 // needsNewObjectAnyway reports whether the deploy would or might replace an object without data, if it still existed.

@@ -53,7 +53,7 @@ func (s *Subject) blockIfLost(it *plan.Item) {
 // BlockAsUnrecorded blocks a create because one of the subject's lookalikes is probably its object. name is what the
 // user types for the resource.
 func (s *Subject) BlockAsUnrecorded(it *plan.Item, name string) {
-	override := plan.ApprovalLine(plan.GrantUnguarded, name, "")
+	override := plan.ApprovalLine(plan.ApprovalUnguarded, name, "")
 	it.Block(verdict.Unsupported, words.MayBeUnrecorded.With(words.Some(s.Lookalikes, 1)))
 	s.offerTakeOver(it, s.Lookalikes)
 	it.Also(words.CreateSecondWith.With(override))
@@ -87,12 +87,12 @@ func (s *Subject) offerTakeOver(it *plan.Item, found []string) {
 	it.Physical = ""
 	switch len(found) {
 	case 0:
-		it.Also(words.LostTakeOver.With(plan.ApprovalLine(plan.GrantAdopt, s.ID, "ID")))
+		it.Also(words.LostTakeOver.With(plan.ApprovalLine(plan.ApprovalAdopt, s.ID, "ID")))
 	case 1:
 		it.Reason = verdict.Foreign
 		it.Physical = found[0]
 		it.Also(takeOver(s.ID, found[0]))
 	default:
-		it.Also(words.LostSeveral.With(words.Some(found, 5)), words.LostTakeOver.With(plan.ApprovalLine(plan.GrantAdopt, s.ID, "ID")))
+		it.Also(words.LostSeveral.With(words.Some(found, 5)), words.LostTakeOver.With(plan.ApprovalLine(plan.ApprovalAdopt, s.ID, "ID")))
 	}
 }

@@ -62,5 +62,5 @@ func (s *Subject) findHeirs(own, leaving resource.Key) leavingMembers {
 
 // leaveMembers drops only the record of a resource whose members all belong to others.
 func (s *Subject) leaveMembers(it *plan.Item) {
-	it.Act(action.Delete, plan.GrantChange, words.MembersStay.With(strings.Join(s.members.leaving.leftTo, ", ")))
+	it.Act(action.Delete, plan.ApprovalChange, words.MembersStay.With(strings.Join(s.members.leaving.leftTo, ", ")))
 }

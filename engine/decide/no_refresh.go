@@ -79,9 +79,9 @@ func (in Input) Unread() (plan.Item, *Subject) {
 	it.Unread = true
 	switch {
 	case s.Record == nil:
-		it.Act(action.Create, plan.GrantChange, words.NotSelected.With())
+		it.Act(action.Create, plan.ApprovalChange, words.NotSelected.With())
 	case in.Edited():
-		it.Act(action.Update, plan.GrantChange, words.NotSelected.With())
+		it.Act(action.Update, plan.ApprovalChange, words.NotSelected.With())
 	default:
 		it.Action = action.Noop
 		it.Explain(words.NotRead.With())

@@ -36,7 +36,7 @@ func (s *Subject) decideFound(it *plan.Item, obs *resource.Observation) {
 	missing := s.missingParents(obs)
 	switch {
 	case s.ownCopy(obs):
-		it.Act(action.Reclaim, plan.GrantChange, words.OwnCopy.With())
+		it.Act(action.Reclaim, plan.ApprovalChange, words.OwnCopy.With())
 	case len(missing) > 0:
 		it.Block(verdict.DependencyAbsent, words.ParentMissing.With(it.Physical, strings.Join(missing, ", ")))
 	case ours:
@@ -44,13 +44,13 @@ func (s *Subject) decideFound(it *plan.Item, obs *resource.Observation) {
 		if s.wasLetGo(obs.Key) && !s.reclaims && !s.userAskedToTakeOver(it.Physical) {
 			why = words.LetGoHasName.With(it.Physical)
 		}
-		it.Act(action.Reclaim, plan.GrantReclaim, why)
+		it.Act(action.Reclaim, plan.ApprovalReclaim, why)
 		noteCloudFormationTags(it, obs)
 		if s.Gone != nil {
 			it.Also(words.RecordedOneGone.With(s.Gone.Physical))
 		}
 	case s.userAskedToTakeOver(it.Physical):
-		it.Act(action.Adopt, plan.GrantAdopt, words.TakenOver.With(), s.owner(obs))
+		it.Act(action.Adopt, plan.ApprovalAdopt, words.TakenOver.With(), s.owner(obs))
 	default:
 		taken := words.NameTaken
 		if obs.Owner[resource.TagStore] == s.storeID() {

@@ -174,7 +174,7 @@ func (s *Subject) blockIfParent(it *plan.Item) {
 		}
 	}
 	for _, ref := range s.shared.records.Dependents(s.Record.Ref()) {
-		if user := s.shared.records.Generation(ref); user != nil && s.IsHeldBy(user.Type) && s.outlives(user) {
+		if user := s.shared.records.Generation(ref); user != nil && s.IsBlockedByUser(user.Type) && s.outlives(user) {
 			staying = append(staying, user.ID)
 		}
 	}
@@ -204,9 +204,9 @@ func (s *Subject) Children() (children []*record.Record) {
 	return children
 }
 
-// IsHeldBy reports whether the service refuses to delete the subject's object while a resource of type typ refers to
+// IsBlockedByUser reports whether the service refuses to delete the subject's object while a resource of type typ refers to
 // it.
-func (s *Subject) IsHeldBy(typ string) bool { return s.recordedSchema().IsHeldBy(typ) }
+func (s *Subject) IsBlockedByUser(typ string) bool { return s.recordedSchema().IsBlockedByUser(typ) }
 
 // BlockAsParent blocks a delete-first replacement because of dependents that stay and cannot exist without the old
 // object.

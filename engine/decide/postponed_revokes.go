@@ -14,13 +14,13 @@ import (
 // rules (S61), and the record owes them meanwhile.
 
 // PostponeRevokes keeps an update from revoking rules of a group for which one of the unfinished items brings a new rule
-// of the same direction. It returns the IDs of those items. Call it after HoldForSuccessors.
+// of the same direction. It returns the IDs of those items. Call it after KeepForSuccessors.
 func (s *Subject) PostponeRevokes(unfinished []*plan.Item) (awaited []string) {
 	isNewRule := func(it *plan.Item) bool { return it.ID != s.ID && it.BringsNew() && s.schemaOf(it.Type).Sharing != nil }
 	for _, rules := range lists.GroupBy(lists.Filter(unfinished, isNewRule), func(it *plan.Item) string { return it.Type }) {
 		schema := s.schemaOf(rules[0].Type)
 		if schema.MemberOf != nil {
-			awaited = slices.Concat(awaited, s.holdInlineRules(schema, rules), s.postponeDefault(schema, rules))
+			awaited = slices.Concat(awaited, s.keepInlineRules(schema, rules), s.postponeDefault(schema, rules))
 		}
 	}
 	return awaited
@@ -37,11 +37,11 @@ func idsOfItems(items []*plan.Item) []string {
 	return lists.Map(items, func(it *plan.Item) string { return it.ID })
 }
 
-// holdInlineRules holds the rules that a group drops, if the group has room for those and the new ones.
-func (s *Subject) holdInlineRules(schema *resource.Schema, rules []*plan.Item) (awaited []string) {
+// keepInlineRules holds the rules that a group drops, if the group has room for those and the new ones.
+func (s *Subject) keepInlineRules(schema *resource.Schema, rules []*plan.Item) (awaited []string) {
 	rules = rulesOfGroup(schema, rules, s.Record.Physical)
 	revoked := lists.Filter(s.DroppedMembers(), func(m plan.Member) bool {
-		return m.Type == schema.Type && !s.isHeldForSuccessor(m) && len(s.Keepers(m)) == 0
+		return m.Type == schema.Type && !s.isKeptForSuccessor(m) && len(s.Keepers(m)) == 0
 	})
 	if len(rules) == 0 || len(revoked) == 0 {
 		return nil
@@ -51,7 +51,7 @@ func (s *Subject) holdInlineRules(schema *resource.Schema, rules []*plan.Item) (
 	if mostRules > s.Provider.Schema().Param(list).Quota {
 		return nil
 	}
-	s.heldForSuccessors = append(s.heldForSuccessors, revoked...)
+	s.keptForSuccessors = append(s.keptForSuccessors, revoked...)
 	return idsOfItems(rules)
 }
 

@@ -24,7 +24,7 @@ import (
 //	another role has taken its name      drop the record, and leave that "stranger" alone
 //	it is too new for a read to show it  wait, and read again
 //
-// A grant is one kind of approval. GrantChange is the one that --yes gives.
+// ApprovalChange is the approval that --yes gives.
 
 // decideRemoval handles a resource that left the template, was replaced, or is being destroyed. It chooses the policy
 // that decides between deleting and retaining: UpdateReplacePolicy for a replaced generation, and otherwise
@@ -53,8 +53,8 @@ func (s *Subject) decideRemoval(it *plan.Item) {
 
 // remove deletes or retains the record's object, according to policy.
 //
-// The action Delete does not always delete an object. With GrantChange and no calls it only drops the record, as when the object is gone
-// already, even if another object has taken its place. A call to delete an object always needs GrantDelete.
+// The action Delete does not always delete an object. With ApprovalChange and no calls it only drops the record, as when the object is gone
+// already, even if another object has taken its place. A call to delete an object always needs ApprovalDelete.
 func (s *Subject) remove(it *plan.Item, policy string) {
 	if s.IsCustom() {
 		s.removeCustom(it, policy)
@@ -68,9 +68,9 @@ func (s *Subject) remove(it *plan.Item, policy string) {
 	switch {
 	case state.Keeps(policy):
 		if s.replaced() {
-			it.Act(action.Retain, plan.GrantChange, words.Retained.With("UpdateReplacePolicy"))
+			it.Act(action.Retain, plan.ApprovalChange, words.Retained.With("UpdateReplacePolicy"))
 		} else {
-			it.Act(action.Retain, plan.GrantChange, words.Retained.With("DeletionPolicy"))
+			it.Act(action.Retain, plan.ApprovalChange, words.Retained.With("DeletionPolicy"))
 		}
 		it.Marks.RetainedByPolicy = true
 	case len(s.members.leaving.leftTo) > 0:
@@ -81,12 +81,12 @@ func (s *Subject) remove(it *plan.Item, policy string) {
 		it.Block(verdict.Unsupported, words.WantsSnapshot.With(it.Type))
 	case s.Provider.Schema().Setting.OfRegion():
 		// Other stacks may rely on the Region's API Gateway log role.
-		it.Act(action.Delete, plan.GrantChange, words.LogRoleStays.With())
+		it.Act(action.Delete, plan.ApprovalChange, words.LogRoleStays.With())
 	case s.Provider.Schema().Undeletable:
-		it.Act(action.Delete, plan.GrantChange, words.GoesWithParent.With())
+		it.Act(action.Delete, plan.ApprovalChange, words.GoesWithParent.With())
 		it.Marks.GoesWithParent = true
 	case state.OnAnotherMachine(s.Record, s.Look.Machine):
-		it.Act(action.Retain, plan.GrantChange, words.OnOtherMachine.With())
+		it.Act(action.Retain, plan.ApprovalChange, words.OnOtherMachine.With())
 	case s.Look.Err != nil:
 		s.BlockUnread(it)
 	case s.stage.serves && s.sharesStage():
@@ -97,7 +97,7 @@ func (s *Subject) remove(it *plan.Item, policy string) {
 	case obs == nil && s.inWindow(), s.tagsLag(obs):
 		s.waitToDelete(it)
 	case obs == nil:
-		it.Act(action.Delete, plan.GrantChange, words.GoneAlready.With())
+		it.Act(action.Delete, plan.ApprovalChange, words.GoneAlready.With())
 	case s.isStranger(obs):
 		s.removeStranger(it, obs)
 	//seed:nothing-recorded
@@ -117,9 +117,9 @@ func (s *Subject) remove(it *plan.Item, policy string) {
 func (s *Subject) removeStranger(it *plan.Item, obs *resource.Observation) {
 	switch {
 	case s.Record.Identity.Differs(obs.Identity):
-		it.Act(action.Delete, plan.GrantChange, s.whyStranger(obs), words.LeftAlone.With())
+		it.Act(action.Delete, plan.ApprovalChange, s.whyStranger(obs), words.LeftAlone.With())
 	case s.mayBeInherited(s.Record, obs):
-		takeOverFlag := plan.ApprovalLine(plan.GrantAdopt, s.ID, it.Physical)
+		takeOverFlag := plan.ApprovalLine(plan.ApprovalAdopt, s.ID, it.Physical)
 		it.Block(verdict.Foreign, words.AncestorUnproven.With(obs.Owner[resource.TagStore], takeOverFlag),
 			words.ToDropRecord.With(s.ForgetCommand()))
 	default:
@@ -130,14 +130,14 @@ func (s *Subject) removeStranger(it *plan.Item, obs *resource.Observation) {
 // leaveInPlace drops the record of an object that is no longer ours. The action is Retain, so that nothing reports a delete.
 func (s *Subject) leaveInPlace(it *plan.Item, why words.Message) {
 	s.NoLongerOurs = true
-	it.Act(action.Retain, plan.GrantChange, why, words.LeftAlone.With())
+	it.Act(action.Retain, plan.ApprovalChange, why, words.LeftAlone.With())
 }
 
 // waitToDelete plans another read of an object that is so new that it, or its tags, may not be visible yet. The run
 // deletes the object if it then appears (S12).
 func (s *Subject) waitToDelete(it *plan.Item) {
 	s.wait(it, words.NotVisibleYet.With())
-	it.Need(plan.GrantDelete)
+	it.Need(plan.ApprovalDelete)
 	s.requireDeleteApprovals(it, true)
 }
 
@@ -191,7 +191,7 @@ func (s *Subject) outsideChanges(obs *resource.Observation) string {
 }
 
 func (s *Subject) planDelete(it *plan.Item, obs *resource.Observation) {
-	it.Act(action.Delete, plan.GrantDelete, words.WillBeDeleted.With())
+	it.Act(action.Delete, plan.ApprovalDelete, words.WillBeDeleted.With())
 	// A record that was restored from a tombstone for deletion (ToDelete) is not part of a replacement. It is retired
 	// only because its logical ID has another record.
 	if s.replaced() && !s.Record.ToDelete {
@@ -242,7 +242,7 @@ func (s *Subject) removeUnfinished(it *plan.Item, policy string) {
 	ours := f.Verdict == verdict.Ours || f.Verdict == verdict.Presumed
 	switch {
 	case ours && state.Keeps(policy):
-		it.Act(action.Retain, plan.GrantChange, f.Why...)
+		it.Act(action.Retain, plan.ApprovalChange, f.Why...)
 		it.Also(words.Retained.With("DeletionPolicy"))
 		it.Marks.RetainedByPolicy = true
 		return
@@ -253,29 +253,29 @@ func (s *Subject) removeUnfinished(it *plan.Item, policy string) {
 	switch f.Verdict {
 	case verdict.Ours, verdict.Presumed:
 		it.Action = action.Delete
-		it.Needs = []plan.Grant{plan.GrantDelete}
+		it.Needs = []plan.Approval{plan.ApprovalDelete}
 		it.Calls = []string{s.deleteCall()}
 		it.Explain(f.Why...)
 		it.Also(words.ReclaimedThenDeleted.With())
 		if f.Verdict == verdict.Presumed {
-			it.Needs = append(it.Needs, plan.GrantPresumed)
+			it.Needs = append(it.Needs, plan.ApprovalPresumed)
 		}
-		it.Marks.IsEmpty = s.Holds.IsEmpty()
+		it.Marks.IsEmpty = s.Contents.IsEmpty()
 		if schema := s.Provider.Schema(); schema.DeleteLosesData(state.SentParams(s.Record)) && !s.Superseded() && !it.Marks.IsEmpty {
-			it.Needs = append(it.Needs, plan.GrantDataLoss)
+			it.Needs = append(it.Needs, plan.ApprovalDataLoss)
 			it.Lose(words.LosesData.With(schema.Data))
 		}
 	case verdict.NotCreated, verdict.Gone:
-		it.Act(action.Delete, plan.GrantChange, words.NothingToDelete.With())
+		it.Act(action.Delete, plan.ApprovalChange, words.NothingToDelete.With())
 		if s.Record.Refused() {
 			it.Explain(words.NeverCreated.With())
 		}
 	case verdict.Adopting:
-		it.Act(action.Retain, plan.GrantChange, words.TakeOverDropped.With())
+		it.Act(action.Retain, plan.ApprovalChange, words.TakeOverDropped.With())
 	case verdict.NotVisible, verdict.Deleting:
-		it.Act(action.Wait, plan.GrantChange, f.Why...)
+		it.Act(action.Wait, plan.ApprovalChange, f.Why...)
 		if s.hasCancellableCreate() && !state.Keeps(policy) {
-			it.Need(plan.GrantDelete)
+			it.Need(plan.ApprovalDelete)
 		}
 	default:
 		it.Block(verdict.Uncertain, f.Why...)

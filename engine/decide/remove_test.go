@@ -14,7 +14,7 @@ import (
 )
 
 func removals() map[string]decision {
-	del := []plan.Grant{plan.GrantDelete}
+	del := []plan.Approval{plan.ApprovalDelete}
 	replaced := func(s *Subject) { s.Record.Status, s.LastGen = record.Retired, 3 }
 	return map[string]decision{
 		"a resource removed from the template is deleted": {of: removed(named),
@@ -30,13 +30,13 @@ func removals() map[string]decision {
 			}}
 		}), action: action.Blocked, reason: verdict.Unsupported},
 		"S25: data loss needs its own approval": {of: removed(withData),
-			action: action.Delete, needs: []plan.Grant{plan.GrantDelete, plan.GrantDataLoss}, says: words.WillBeDeleted.With(),
+			action: action.Delete, needs: []plan.Approval{plan.ApprovalDelete, plan.ApprovalDataLoss}, says: words.WillBeDeleted.With(),
 			check: loses("log events")},
-		"the loss includes the service's count": {of: removed(withData, there(func(o *resource.Observation) { o.Holds = "3.2 GB" })),
+		"the loss includes the service's count": {of: removed(withData, there(func(o *resource.Observation) { o.Contents = "3.2 GB" })),
 			action: action.Delete,
-			needs:  []plan.Grant{plan.GrantDelete, plan.GrantDataLoss}, check: loses(words.LosesCountedData.With("log events", "3.2 GB").String())},
+			needs:  []plan.Approval{plan.ApprovalDelete, plan.ApprovalDataLoss}, check: loses(words.LosesCountedData.With("log events", "3.2 GB").String())},
 		"S19: a presumed object needs its own approval": {of: removed(named, rec(func(r *record.Record) { r.Origin = record.Presumed })),
-			action: action.Delete, needs: []plan.Grant{plan.GrantDelete, plan.GrantPresumed}},
+			action: action.Delete, needs: []plan.Approval{plan.ApprovalDelete, plan.ApprovalPresumed}},
 		"Retain keeps it": {of: removed(named, policies(record.PolicyRetain, "")),
 			action: action.Retain, needs: change, says: words.Retained.With("DeletionPolicy"), check: calls()},
 		"RetainExceptOnCreate keeps it": {of: removed(named, policies(record.PolicyRetainOnCreate, "")),
@@ -52,7 +52,7 @@ func removals() map[string]decision {
 		"S21: an object missing after the delay needs no call": {of: removed(named, gone),
 			action: action.Delete, needs: change, says: words.GoneAlready.With(), check: calls()},
 		"S21: an object missing within the delay is waited for": {of: removed(named, gone, recently),
-			action: action.Wait, needs: []plan.Grant{plan.GrantChange, plan.GrantDelete}, says: words.CheckedAgainAt.With("15:00:29 UTC")},
+			action: action.Wait, needs: []plan.Approval{plan.ApprovalChange, plan.ApprovalDelete}, says: words.CheckedAgainAt.With("15:00:29 UTC")},
 		"S21: a recent delete is waited for": {of: removed(named, status(record.Deleting), gone, recently),
 			action: action.Wait, needs: change},
 		"the wait names the unfinished delete": {of: removed(named, status(record.Deleting), gone, recently),
@@ -70,14 +70,14 @@ func removals() map[string]decision {
 			there(identity(""), owner(resource.TagStore, fakes.Ancestor, resource.TagNonce, "other"))),
 			action: action.Blocked, reason: verdict.Foreign},
 		"S20: an unchanged object without an ID is deleted": {of: removed(withData, withoutIdentity),
-			action: action.Delete, needs: []plan.Grant{plan.GrantDelete, plan.GrantDataLoss}},
+			action: action.Delete, needs: []plan.Approval{plan.ApprovalDelete, plan.ApprovalDataLoss}},
 		"S20: an edited object without an ID blocks": {of: removed(withData, withoutIdentity,
 			func(s *Subject) { s.Look.Obs.Params = s.Look.Obs.Params.With("Size", value.Of(9)) }),
 			action: action.Blocked, reason: verdict.Foreign, says: words.EditedSince.With("Size")},
 		"S20: our unfinished update is not an edit": {of: removed(withData, withoutIdentity, func(s *Subject) {
 			s.Look.Obs.Params = s.Look.Obs.Params.With("Size", value.Of(9))
 			s.Record.Pending = s.Look.Obs.Params
-		}), action: action.Delete, needs: []plan.Grant{plan.GrantDelete, plan.GrantDataLoss}},
+		}), action: action.Delete, needs: []plan.Approval{plan.ApprovalDelete, plan.ApprovalDataLoss}},
 		"a denied read deletes nothing": {of: removed(named, failing(resource.AccessDenied)),
 			action: action.Blocked, reason: verdict.Denied},
 		"a failed read deletes nothing": {of: removed(named, failing(resource.Uncertain)),

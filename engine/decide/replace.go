@@ -46,7 +46,7 @@ func (s *Subject) planReplace(it *plan.Item, cause []value.Path) {
 	it.Cause = cause
 	it.Order = plan.CreateFirst
 	it.Gen = s.LastGen + 1
-	it.Needs = []plan.Grant{plan.GrantReplace}
+	it.Needs = []plan.Approval{plan.ApprovalReplace}
 	it.Calls = s.createCalls(s.Desired)
 	source := s.publishesFor(cause)
 	if source != "" {
@@ -142,7 +142,7 @@ func (s *Subject) DeleteFirstFor(it *plan.Item, successor string) {
 	it.Order = plan.DeleteFirst
 	it.Calls = slices.Concat(it.Calls[creates:], it.Calls[:creates])
 	it.OldFate = words.DeletedWithParent.With(it.Old, successor).String()
-	it.Need(plan.GrantDeleteFirst)
+	it.Need(plan.ApprovalDeleteFirst)
 }
 
 // keepOld retains the replaced object, or blocks if it is in the way.
@@ -164,7 +164,7 @@ func (s *Subject) keepOld(it *plan.Item, contested string) {
 func (s *Subject) deleteOld(it *plan.Item, contested string) {
 	deletes, err := s.deleteCalls(s.Look.Obs, it.Order)
 	if it.Order == plan.DeleteFirst {
-		it.Needs = append(it.Needs, plan.GrantDeleteFirst)
+		it.Needs = append(it.Needs, plan.ApprovalDeleteFirst)
 		it.Calls = append(deletes, it.Calls...)
 		it.OldFate = words.DeletedFirst.With(it.Old).String()
 	} else {
@@ -223,7 +223,7 @@ func (s *Subject) blockIfRetyped(it *plan.Item, sameClaim bool) bool {
 	if r.Type == it.Type || !sameObject {
 		return false
 	}
-	it.Block(verdict.Foreign, words.OnlyTypeChanged.With(r.Physical, r.Type, s.ForgetCommand(), plan.ApprovalLine(plan.GrantAdopt, s.ID, it.Physical)))
+	it.Block(verdict.Foreign, words.OnlyTypeChanged.With(r.Physical, r.Type, s.ForgetCommand(), plan.ApprovalLine(plan.ApprovalAdopt, s.ID, it.Physical)))
 	return true
 }
 

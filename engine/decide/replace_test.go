@@ -21,12 +21,12 @@ func replacements() map[string]decision {
 	reshaped := desired("Shape", "square")
 	renamed := desired("Name", "orders-2")
 	generated := func(s *Subject) { s.Generated, s.Name, s.newName = true, "orders", "orders-2" }
-	replace := []plan.Grant{plan.GrantReplace}
+	replace := []plan.Approval{plan.ApprovalReplace}
 	first := fakes.Class("Test::First", resource.Assigned, resource.TagList, "Id", func(s *resource.Schema) { s.DeleteFirst = true })
 	maybe := fakes.Class("Test::Maybe", resource.Assigned, resource.TagList, "Id", func(s *resource.Schema) { s.Params[2].Mode = resource.MaybeMutable })
 	refused := func(s *Subject) { s.run = &RunState{RefusedInPlace: []value.Path{"Size"}} }
 	half := func(s *Subject) { s.Record.Incomplete = "NotStabilized" }
-	inPlace := []plan.Grant{plan.GrantReplace, plan.GrantDeleteFirst}
+	inPlace := []plan.Approval{plan.ApprovalReplace, plan.ApprovalDeleteFirst}
 	retyped := func(s *Subject) { s.oldProvider, s.Provider = s.Provider, fakes.Provider{Type: upsert} }
 	return map[string]decision{
 		"a new name is created first": {of: recorded(named, renamed), action: action.Replace, needs: replace, says: words.Immutable.With("name"),
@@ -38,7 +38,7 @@ func replacements() map[string]decision {
 				}
 			})},
 		"S22: keeping the name needs delete-first approval": {of: recorded(named, reshaped), action: action.Replace,
-			needs: []plan.Grant{plan.GrantReplace, plan.GrantDeleteFirst}, check: together(order(plan.DeleteFirst, words.DeletedForName), calls("delete", "create"))},
+			needs: []plan.Approval{plan.ApprovalReplace, plan.ApprovalDeleteFirst}, check: together(order(plan.DeleteFirst, words.DeletedForName), calls("delete", "create"))},
 		"S22: a type can require delete-first": {of: recorded(first, reshaped), action: action.Replace, needs: inPlace,
 			check: together(order(plan.DeleteFirst, words.DeletedFirst), calls("delete", "create"))},
 		"delete-first with Retain blocks": {of: recorded(first, reshaped, policies("", record.PolicyRetain)),
@@ -55,7 +55,7 @@ func replacements() map[string]decision {
 			says: words.HalfMade.With("NotStabilized"), check: noReplacement},
 		"recreating a half-created object needs every approval": {of: recorded(withData, half, func(s *Subject) { s.remake = true }),
 			action: action.Replace,
-			needs:  append(slices.Clone(inPlace), plan.GrantDataLoss), says: words.HalfMade.With("NotStabilized"), check: loses("log events")},
+			needs:  append(slices.Clone(inPlace), plan.ApprovalDataLoss), says: words.HalfMade.With("NotStabilized"), check: loses("log events")},
 		"a type with an assigned ID is created first": {of: recorded(assigned, reshaped),
 			action: action.Replace, needs: replace, check: order(plan.CreateFirst, words.DeletedAfter)},
 		"Retain keeps the old one beside the new": {of: recorded(named, renamed, policies("", record.PolicyRetain)),
@@ -68,20 +68,20 @@ func replacements() map[string]decision {
 		"an unsupported snapshot blocks": {of: recorded(named, renamed, policies("", record.PolicySnapshot)),
 			action: action.Blocked, reason: verdict.Unsupported, says: words.WantsSnapshot.With("Test::Named")},
 		"S25: data loss needs its own approval": {of: recorded(withData, renamed),
-			action: action.Replace, needs: []plan.Grant{plan.GrantReplace, plan.GrantDataLoss}, check: loses("log events")},
+			action: action.Replace, needs: []plan.Approval{plan.ApprovalReplace, plan.ApprovalDataLoss}, check: loses("log events")},
 		"S25: delete-first needs data-loss approval too": {of: recorded(withData, reshaped),
-			action: action.Replace, needs: []plan.Grant{plan.GrantReplace, plan.GrantDeleteFirst, plan.GrantDataLoss},
+			action: action.Replace, needs: []plan.Approval{plan.ApprovalReplace, plan.ApprovalDeleteFirst, plan.ApprovalDataLoss},
 			check: together(order(plan.DeleteFirst, words.DeletedForName), loses("log events"))},
 		"S25: data that is kept is not lost": {of: recorded(withData, renamed, policies("", record.PolicyRetain)),
 			action: action.Replace, needs: replace, check: loses("")},
 		"S19: a presumed object needs its own approval": {of: recorded(named, renamed, presumed),
-			action: action.Replace, needs: []plan.Grant{plan.GrantReplace, plan.GrantPresumed}},
+			action: action.Replace, needs: []plan.Approval{plan.ApprovalReplace, plan.ApprovalPresumed}},
 		"S19: a retained presumed object needs that approval too": {of: recorded(named, renamed, presumed, policies("", record.PolicyRetain)),
-			action: action.Replace, needs: []plan.Grant{plan.GrantReplace, plan.GrantPresumed}},
+			action: action.Replace, needs: []plan.Approval{plan.ApprovalReplace, plan.ApprovalPresumed}},
 		"a new type replaces": {of: recorded(named, retyped), action: action.Replace, needs: replace, says: words.Immutable.With("type"),
 			check: order(plan.CreateFirst, words.DeletedAfter)},
 		"S25: the data of the old type counts": {of: recorded(withData, retyped),
-			action: action.Replace, needs: []plan.Grant{plan.GrantReplace, plan.GrantDataLoss}, check: loses("log events")},
+			action: action.Replace, needs: []plan.Approval{plan.ApprovalReplace, plan.ApprovalDataLoss}, check: loses("log events")},
 		"a new type skips the comparison": {of: recorded(named, retyped, there(read("Shape", "cubic"))),
 			action: action.Replace, needs: replace},
 		"a new type waits for the old type's delay": {of: recorded(named, retyped, gone, recently), action: action.Wait, needs: change},
@@ -101,7 +101,7 @@ func replacements() map[string]decision {
 		"another object at the key is not replaced": {of: recorded(named, renamed, there(identity("U9"))),
 			action: action.Blocked, reason: verdict.Foreign},
 		"a take-over does not also replace": {of: recorded(named, renamed, there(identity("U9")), adopt("")),
-			action: action.Adopt, needs: []plan.Grant{plan.GrantAdopt}, says: words.ReplacedNext.With()},
+			action: action.Adopt, needs: []plan.Approval{plan.ApprovalAdopt}, says: words.ReplacedNext.With()},
 	}
 }
 

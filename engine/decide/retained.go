@@ -337,7 +337,7 @@ func (s *Subject) markReclaimed(it *plan.Item) {
 	}
 	it.Action = action.Reclaim
 	it.Status = ""
-	it.Need(plan.GrantChange)
+	it.Need(plan.ApprovalChange)
 	it.Explain(words.ReclaimsRetained.With(it.Physical))
 	if len(it.Calls) > 0 {
 		it.Also(s.describeChanges(it.Fields)...)
@@ -376,7 +376,7 @@ func (s *Subject) blockEmptyStandIn(it *plan.Item) {
 	switch {
 	case s.retained.reason != verdict.Foreign:
 	case s.shared.isRollback():
-		it.Also(words.RollbackTakeOver.With(s.flags.Line("deploy", "--as-of", s.shared.target, plan.GrantAdopt.Flag(), s.ID+"="+it.Physical)))
+		it.Also(words.RollbackTakeOver.With(s.flags.Line("deploy", "--as-of", s.shared.target, plan.ApprovalAdopt.Flag(), s.ID+"="+it.Physical)))
 	case s.Look.Object() != nil:
 		it.Also(s.takeOverAdvice(s.Look.Object())...)
 	default:

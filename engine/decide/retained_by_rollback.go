@@ -34,8 +34,8 @@ func (s *Subject) reclaimAfterRollback(it *plan.Item, obs *resource.Observation)
 	if !byRollback || mayNeedReplacement || mayHaveOtherOwner {
 		return
 	}
-	it.Needs = lists.Filter(it.Needs, func(g plan.Grant) bool { return g != plan.GrantReclaim })
-	it.Need(plan.GrantChange)
+	it.Needs = lists.Filter(it.Needs, func(approval plan.Approval) bool { return approval != plan.ApprovalReclaim })
+	it.Need(plan.ApprovalChange)
 	changes := it.Why.Without(words.YoursByTags)
 	it.Explain(words.RetainedByRollback.With(tombstone.DroppedBy()))
 	it.Also(changes...)

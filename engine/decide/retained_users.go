@@ -27,12 +27,12 @@ const maxUsersNamed = 3
 func (s *Subject) noteRetainedUser(it *plan.Item) {
 	if it.DeletesObject() && s.recordedSchema().FreedLate {
 		if users := s.retainedUsersOf(s.Record); len(users) > 0 {
-			it.Also(words.HeldByRetained.With(users[0].id))
+			it.Also(words.UsedByRetained.With(users[0].id))
 		}
 	}
 	// Only a plan adds this loss, because the run's own retains and deletes change the list.
 	deletesOld := it.Action == action.Delete || it.Action == action.Replace
-	destroysData := deletesOld && it.Asks(plan.GrantDataLoss) && !it.LeavesData
+	destroysData := deletesOld && it.Asks(plan.ApprovalDataLoss) && !it.LeavesData
 	if s.run != nil || !destroysData {
 		return
 	}

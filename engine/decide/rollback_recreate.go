@@ -69,7 +69,7 @@ func (s *Subject) wasKeptElsewhere() bool {
 // The retained group is then of no use, so it is treated as deleted.
 func (s *Subject) outdatedLogGroup() string {
 	schema := s.Provider.Schema()
-	if !schema.HoldsLogs || s.Generated {
+	if !schema.ContainsLogs || s.Generated {
 		return ""
 	}
 	fate := s.fate()
@@ -123,7 +123,7 @@ func (s *Subject) requireNameIfEmpty(it *plan.Item) {
 	switch schema := s.Provider.Schema(); {
 	case schema.EncryptsData:
 		warning = words.RollbackNewKey.With()
-	case schema.HoldsAppData() && schema.DeleteLosesData(s.Desired):
+	case schema.ContainsAppData() && schema.DeleteLosesData(s.Desired):
 		warning = words.RollbackComesBackEmpty.With(schema.Data)
 	default:
 		return
@@ -135,8 +135,8 @@ func (s *Subject) requireNameIfEmpty(it *plan.Item) {
 		it.LeavesData = true
 		it.Lose(warning)
 	}
-	it.Needs = lists.Without(it.Needs, plan.GrantChange) // Otherwise --yes alone would start the item.
-	it.Need(plan.GrantDataLoss)
+	it.Needs = lists.Without(it.Needs, plan.ApprovalChange) // Otherwise --yes alone would start the item.
+	it.Need(plan.ApprovalDataLoss)
 }
 
 // copiesRecreated reports whether the subject is a publication of a resource that may get the values of a recreated

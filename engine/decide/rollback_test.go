@@ -48,13 +48,13 @@ func withoutIdentity(s *Subject) {
 }
 
 func rollbacks() map[string]decision {
-	deletes := []plan.Grant{plan.GrantDelete}
+	deletes := []plan.Approval{plan.ApprovalDelete}
 	unsure, sure := record.Attempt{RunID: "e-1", Outcome: verdict.MaybeRun}, record.Attempt{RunID: "e-2", Outcome: verdict.Acknowledged}
 	return map[string]decision{
 		"S24: an object that the run created is deleted": {of: rolledBack(named),
 			action: action.Delete, needs: deletes, says: words.CreatedByRun.With("e-1"), check: calls("delete")},
 		"S25: data loss needs its own approval": {of: rolledBack(withData, withoutIdentity),
-			action: action.Delete, needs: []plan.Grant{plan.GrantDelete, plan.GrantDataLoss}, says: words.CreatedByRun.With("e-1"),
+			action: action.Delete, needs: []plan.Approval{plan.ApprovalDelete, plan.ApprovalDataLoss}, says: words.CreatedByRun.With("e-1"),
 			check: loses("log events")},
 		"S24: another run's object stays": {of: rolledBack(named, attempts(sure)),
 			action: action.Blocked, reason: verdict.NotRolledBack, says: words.NotFromThatDeploy.With("e-1")},
@@ -68,13 +68,13 @@ func rollbacks() map[string]decision {
 		"an object found by its tags stays": {of: rolledBack(named, rec(func(r *record.Record) { r.Intent = nil })),
 			action: action.Blocked, reason: verdict.NotRolledBack},
 		"S24: a presumed object needs its own approval": {of: rolledBack(withData, withoutIdentity, rec(func(r *record.Record) { r.Origin = record.Presumed })),
-			action: action.Delete, needs: []plan.Grant{plan.GrantDelete, plan.GrantDataLoss, plan.GrantPresumed}},
+			action: action.Delete, needs: []plan.Approval{plan.ApprovalDelete, plan.ApprovalDataLoss, plan.ApprovalPresumed}},
 		"S24: an object that a recovery has proved ours is removed": {of: rolledBack(withData, withoutIdentity, attempts(unsure)),
-			action: action.Delete, needs: []plan.Grant{plan.GrantDelete, plan.GrantDataLoss}},
+			action: action.Delete, needs: []plan.Approval{plan.ApprovalDelete, plan.ApprovalDataLoss}},
 		"S24: a type with tags needs the nonce": {of: rolledBack(named, there(owner(resource.TagStore, fakes.Store))),
 			action: action.Blocked, reason: verdict.NotRolledBack, says: words.TagGone.With()},
 		"S12: tags that may still appear are waited for": {of: rolledBack(named, there(owner()), recently),
-			action: action.Wait, needs: []plan.Grant{plan.GrantChange, plan.GrantDelete}, says: words.NotVisibleYet.With()},
+			action: action.Wait, needs: []plan.Approval{plan.ApprovalChange, plan.ApprovalDelete}, says: words.NotVisibleYet.With()},
 		"unreadable tags block": {of: rolledBack(named, there(func(o *resource.Observation) { o.Owner = nil })),
 			action: action.Blocked, reason: verdict.NotRolledBack, says: words.OwnerUnreadable.With()},
 		"S24: an object in use stays": {of: rolledBack(named, old(func(u *Undo) { u.UsedBy = "Site" })),
@@ -86,7 +86,7 @@ func rollbacks() map[string]decision {
 		"a deleted object drops only the record": {of: rolledBack(named, gone),
 			action: action.Delete, needs: change, check: calls()},
 		"S21: an object missing within the delay is waited for": {of: rolledBack(named, gone, recently),
-			action: action.Wait, needs: []plan.Grant{plan.GrantChange, plan.GrantDelete}},
+			action: action.Wait, needs: []plan.Approval{plan.ApprovalChange, plan.ApprovalDelete}},
 		"an edited object without identity is not deleted": {of: rolledBack(withData, withoutIdentity, there(identity(""), read("Size", 9))),
 			action: action.Blocked, reason: verdict.Foreign},
 		"a denied read deletes nothing": {of: rolledBack(named, failing(resource.AccessDenied)),
@@ -124,7 +124,7 @@ func rollbacks() map[string]decision {
 		"an unfinished create with its nonce is deleted": {of: rolledBack(named, judgedInRun(verdict.Ours, fakes.Observation())),
 			action: action.Delete, needs: deletes},
 		"S24: so does an unfinished presumed object": {of: rolledBack(withData, judgedInRun(verdict.Presumed, fakes.Observation())),
-			action: action.Delete, needs: []plan.Grant{plan.GrantDelete, plan.GrantPresumed, plan.GrantDataLoss}},
+			action: action.Delete, needs: []plan.Approval{plan.ApprovalDelete, plan.ApprovalPresumed, plan.ApprovalDataLoss}},
 		"a create that made nothing drops only the record": {of: rolledBack(named, judgedInRun(verdict.NotCreated)),
 			action: action.Delete, needs: change, check: calls()},
 		"waits until the object is visible": {of: rolledBack(named, judgedInRun(verdict.NotVisible)),

@@ -71,7 +71,7 @@ func TestANameIsFreeOnlyIfItsHolderMayBeDeletedFirst(t *testing.T) {
 	s.when("the holder has left the template", holder(removed)).plans("create")
 	s.when("the holder stays", holder()).plans(taken)
 	s.when("the holder is retained", holder(removed, deletionPolicy("Retain"))).plans(taken)
-	s.when("the holder has data", holder(removed, holdsData)).plans(taken)
+	s.when("the holder has data", holder(removed, containsData)).plans(taken)
 	s.when("the holder is a file", holder(removed, local)).plans(taken)
 	s.when("the type has no delete", holder(removed), func(w *world) { w.schema.Undeletable = true }).plans(taken)
 	s.when("the holder may not be ours", holder(removed, unanswered)).plans(taken)

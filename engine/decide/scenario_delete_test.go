@@ -115,7 +115,7 @@ func TestADeleteRequestDescribesOurObject(t *testing.T) {
 
 // S25
 func TestDataIsDeletedOnlyWithApprovalOrASnapshot(t *testing.T) {
-	s := given(t, removed, holdsData, func(w *world) { w.schema.Snapshots = true })
+	s := given(t, removed, containsData, func(w *world) { w.schema.Snapshots = true })
 	o := s.when("no policy is set").plans("delete needs delete, data-loss").omits(words.SnapshotFirst, words.LosesAddress)
 	o.equal(o.DeleteOf(o.Look.Obs, false).Consent, false).equal(o.DeleteOf(o.Look.Obs, true).Consent, true)
 	s.when("the object may still appear", gone, justWritten).plans("wait needs delete, data-loss")
@@ -284,15 +284,15 @@ func TestAMemberOfOthersBlocksADelete(t *testing.T) {
 func TestADeleteWarnsOfARetainedDependent(t *testing.T) {
 	freedLate := func(w *world) { w.schema.FreedLate = true }
 	s := given(t, with("Server", used("Orders", 2), had("Label: 'arn:orders'"), deletionPolicy("Retain"), removed))
-	s.when("the type is never held", removed).omits(words.HeldByRetained)
-	s.when("nothing is deleted", freedLate, resized).omits(words.HeldByRetained)
+	s.when("the type is never held", removed).omits(words.UsedByRetained)
+	s.when("nothing is deleted", freedLate, resized).omits(words.UsedByRetained)
 	s = s.and(removed, freedLate)
-	s.when("the dependent is retained").plans(deletes).says(words.HeldByRetained)
-	s.when("the object is gone", gone).omits(words.HeldByRetained)
-	s.when("the dependent is deleted", with("Server", deletionPolicy("Delete"))).omits(words.HeldByRetained)
-	s.when("the user deletes the dependent", with("Server", selectedOrphan)).omits(words.HeldByRetained)
-	s.when("the dependent is updated", with("Server", declared)).omits(words.HeldByRetained)
-	s.when("the dependent does not use it", with("Server", had("Label: null"))).omits(words.HeldByRetained)
+	s.when("the dependent is retained").plans(deletes).says(words.UsedByRetained)
+	s.when("the object is gone", gone).omits(words.UsedByRetained)
+	s.when("the dependent is deleted", with("Server", deletionPolicy("Delete"))).omits(words.UsedByRetained)
+	s.when("the user deletes the dependent", with("Server", selectedOrphan)).omits(words.UsedByRetained)
+	s.when("the dependent is updated", with("Server", declared)).omits(words.UsedByRetained)
+	s.when("the dependent does not use it", with("Server", had("Label: null"))).omits(words.UsedByRetained)
 }
 
 // childOf makes the object a part of the object with an ARN, as an inline policy is of its role.
@@ -397,7 +397,7 @@ func TestAParentIsNotDeletedFirstWhileItsChildrenStay(t *testing.T) {
 		with("Policy", childOf("theirs"))).
 		plans(replacesFirst)
 
-	heldByKeys := func(w *world) { w.schema.HeldBy = []string{"Test::Shop::Key"} }
+	heldByKeys := func(w *world) { w.schema.BlockingUsers = []string{"Test::Shop::Key"} }
 	s = given(t, reshaped, inRun, with("Key", used("Orders", 2)))
 	s.when("a dependent does not hold it").plans(replacesFirst)
 	s.when("a dependent holds it", heldByKeys).plans(inUse)

@@ -60,7 +60,7 @@ func TestOnlyAnOutsideDeleteIsKept(t *testing.T) {
 		Managed: []resource.Managed{{Path: resource.AnyDrift, By: "drift: keep"}}})).plans("create")
 	s.when("a rollback needs it", rollingBack).omits(words.DeleteIsKept)
 	s.when("it is a revision", revision).plans("create")
-	s.when("it holds only logs", func(w *world) { w.schema.HoldsLogs = true }).plans("create")
+	s.when("it holds only logs", func(w *world) { w.schema.ContainsLogs = true }).plans("create")
 	s.when("a throwaway stack has created it", func(w *world) { w.record.Throwaway = true }).plans("create")
 	s.when("another value is edited", resized).plans(kept)
 	s.when("it needs a replacement anyway", reshaped).plans("create")

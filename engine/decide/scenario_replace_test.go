@@ -192,11 +192,11 @@ func TestAPlanPointsToARetainedObject(t *testing.T) {
 		has(retainedID, "")
 
 	s = given(t, retained, untagged)
-	s.when("it has the name").plans("blocked: foreign").says(words.NameHeldByRetained)
-	s.when("another object has the name", otherUniqueID).omits(words.NameHeldByRetained)
-	s.when("it had another name", recorded("Name: old")).omits(words.NameHeldByRetained)
-	s.when("another store has it", tag(resource.TagStore, "store-9")).omits(words.NameHeldByRetained)
-	s.when("CloudFormation has it", tag(resource.TagCloudFormation, "live")).omits(words.NameHeldByRetained)
+	s.when("it has the name").plans("blocked: foreign").says(words.NameTakenByRetained)
+	s.when("another object has the name", otherUniqueID).omits(words.NameTakenByRetained)
+	s.when("it had another name", recorded("Name: old")).omits(words.NameTakenByRetained)
+	s.when("another store has it", tag(resource.TagStore, "store-9")).omits(words.NameTakenByRetained)
+	s.when("CloudFormation has it", tag(resource.TagCloudFormation, "live")).omits(words.NameTakenByRetained)
 
 	s = given(t, assignedID, had("Shape: square"))
 	s.when("a predecessor fits", generation(1, "old", retained)).plans(replaces).has(retainedID, "id-old")
@@ -232,7 +232,7 @@ func TestOnlyASupersededRevisionIsDeletedWithoutDataLoss(t *testing.T) {
 	const losesData = "delete needs delete, data-loss"
 	next := func(setups ...setup) setup { return sibling("Next", deployed("RoleName: layer"), all(setups...)) }
 	older := func(w *world) { w.record.AckedAt = hourAgo.Add(-time.Hour) }
-	s := given(t, revision, holdsData, deployed("RoleName: layer"), removed)
+	s := given(t, revision, containsData, deployed("RoleName: layer"), removed)
 	s.when("it is the last revision").plans(losesData)
 	s.when("a revision follows", next(brandNew)).plans(deletes).
 		has(func(o outcome) any { return deleteRequest(o).Consent }, true)
@@ -247,7 +247,7 @@ func TestOnlyASupersededRevisionIsDeletedWithoutDataLoss(t *testing.T) {
 	s.when("its release was never finished", next(older), createdBy(lastRun), unreleased).plans(deletes)
 	s.when("its release is rolled back", next(older), createdBy(lastRun), rollingBack).plans(deletes)
 	s.when("it is replaced", declared, renamed).plans(replaces)
-	given(t, holdsData, renamed).when("the type is no revision").plans("replace needs replace, data-loss")
+	given(t, containsData, renamed).when("the type is no revision").plans("replace needs replace, data-loss")
 }
 
 // publication makes the object a version that copies everything of Function but its Note.

@@ -161,7 +161,7 @@ func noUniqueID(w *world) {
 	w.object.Identity = resource.Identity{}
 }
 
-func holdsData(w *world) {
+func containsData(w *world) {
 	w.schema.DataBearing = true
 	w.schema.Data = "items"
 }

@@ -155,7 +155,7 @@ func TestAGroupRevokesOnlyRulesThatNobodyDeclares(t *testing.T) {
 		item.ID = "Rule"
 		item.Type = "Test::Shop::Rule"
 		return func(o outcome) any {
-			o.HoldForSuccessors([]plan.Item{item})
+			o.KeepForSuccessors([]plan.Item{item})
 			return len(decide.Decide(o.Subject).Calls)
 		}
 	}

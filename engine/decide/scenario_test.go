@@ -59,7 +59,7 @@ type outcome struct {
 func (o outcome) plans(want string) outcome {
 	o.t.Helper()
 	got := words.Join(": ", string(o.item.Action), string(o.item.Reason))
-	needs := lists.Map(lists.Without(o.item.Needs, plan.GrantChange), func(g plan.Grant) string { return string(g) })
+	needs := lists.Map(lists.Without(o.item.Needs, plan.ApprovalChange), func(approval plan.Approval) string { return string(approval) })
 	return o.equal(words.Join(" needs ", got, strings.Join(needs, ", ")), want)
 }
 

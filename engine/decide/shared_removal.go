@@ -87,7 +87,7 @@ func (s *Subject) withoutSharedMembers(recorded value.Map) value.Map {
 				return false
 			}
 			m := s.asMember(schema, listed)
-			return s.isHeldForSuccessor(m) || len(s.Keepers(m)) > 0
+			return s.isKeptForSuccessor(m) || len(s.Keepers(m)) > 0
 		}
 		if members := recorded[list].Items(); slices.ContainsFunc(members, staysForOther) {
 			recorded = recorded.With(list, value.ListOf(slices.DeleteFunc(slices.Clone(members), staysForOther)...))
@@ -132,10 +132,10 @@ func (s *Subject) SpareRemovals(it *plan.Item, itemsOf func(record.StackID) []pl
 		it.SpareCall(s.deleteCall())
 	}
 	// The subject is a group that drops a rule which another item (its "successor") is about to declare. The run will
-	// not revoke that rule, so deciding again with the rule held gives the calls to expect. HoldForSuccessors changes
+	// not revoke that rule, so deciding again with the rule held gives the calls to expect. KeepForSuccessors changes
 	// its subject, so it gets a copy.
 	preview := *s
-	holds := it.Action == action.Update && preview.HoldForSuccessors(itemsOf(s.Stack))
+	holds := it.Action == action.Update && preview.KeepForSuccessors(itemsOf(s.Stack))
 	if holds {
 		it.CallsIfShared = append([]string{}, Decide(&preview).Calls...) // Never nil, which would mean "not shared".
 	}

@@ -13,14 +13,14 @@ import (
 // One deploy can take the rule for port 22 out of a security group's inline list, and declare it as a separate
 // SecurityGroupIngress, the rule's "successor". The successor depends on the group, and so runs later. If the group's
 // update revoked the rule, the port would be closed in between. So the group "holds" the rule: it revokes nothing, and
-// keeps the rule in its pending params until the successor has a record (S81). Start at HoldForSuccessors.
+// keeps the rule in its pending params until the successor has a record (S81). Start at KeepForSuccessors.
 
-// HoldForSuccessors keeps an update from removing the members that another item will declare (see SuccessorOfMember). It reports
+// KeepForSuccessors keeps an update from removing the members that another item will declare (see SuccessorOfMember). It reports
 // whether there are any.
-func (s *Subject) HoldForSuccessors(items []plan.Item) bool {
-	s.heldForSuccessors = slices.DeleteFunc(s.DroppedMembers(), func(m plan.Member) bool { return s.SuccessorOfMember(m, items) == "" })
-	s.cancelRestoreIfHeld()
-	return len(s.heldForSuccessors) > 0
+func (s *Subject) KeepForSuccessors(items []plan.Item) bool {
+	s.keptForSuccessors = slices.DeleteFunc(s.DroppedMembers(), func(m plan.Member) bool { return s.SuccessorOfMember(m, items) == "" })
+	s.cancelRestoreIfRuleMoves()
+	return len(s.keptForSuccessors) > 0
 }
 
 // SuccessorOfMember returns the ID of an item that declares a member which so far only the subject's list has, or "". Blocked
@@ -46,8 +46,8 @@ func (sh *Shared) Inherits(it *plan.Item, m plan.Member, sealer value.Sealer) bo
 	return isSameMember(provider.Schema(), sealer, m.Params, askedFor(it).Params)
 }
 
-// HeldMembers returns the members that HoldForSuccessors has held.
-func (s *Subject) HeldMembers() []plan.Member { return s.heldForSuccessors }
+// KeptMembers returns the members that KeepForSuccessors has held.
+func (s *Subject) KeptMembers() []plan.Member { return s.keptForSuccessors }
 
 // askedFor returns the member that an item declares. It combines the item's params and fields, because a plan keeps the
 // params only for a create or a blocked item.
@@ -61,17 +61,17 @@ func askedFor(it *plan.Item) plan.Member {
 	return plan.Member{Type: it.Type, Params: params}
 }
 
-func (s *Subject) isHeldForSuccessor(m plan.Member) bool {
-	return slices.ContainsFunc(s.heldForSuccessors, func(held plan.Member) bool { return s.isSameMember(m, held) })
+func (s *Subject) isKeptForSuccessor(m plan.Member) bool {
+	return slices.ContainsFunc(s.keptForSuccessors, func(held plan.Member) bool { return s.isSameMember(m, held) })
 }
 
 // PendingForSuccessors returns params plus the held members, which stay pending after the update. It returns nil if no
 // member is held.
 func (s *Subject) PendingForSuccessors(params value.Map) value.Map {
-	if len(s.heldForSuccessors) == 0 {
+	if len(s.keptForSuccessors) == 0 {
 		return nil
 	}
-	for _, m := range s.heldForSuccessors {
+	for _, m := range s.keptForSuccessors {
 		m.Params = m.Params.Without(s.schemaOf(m.Type).MemberOf.Owner)
 		params = state.JoinMembers(params, s.Declaring(m))
 	}
@@ -80,7 +80,7 @@ func (s *Subject) PendingForSuccessors(params value.Map) value.Map {
 
 // SuccessorsHaveAll reports whether another record now declares each held member.
 func (s *Subject) SuccessorsHaveAll() bool {
-	return !slices.ContainsFunc(s.heldForSuccessors, func(m plan.Member) bool { return len(s.Keepers(m)) == 0 })
+	return !slices.ContainsFunc(s.keptForSuccessors, func(m plan.Member) bool { return len(s.Keepers(m)) == 0 })
 }
 
 // returnsToList reports whether the template lists a member inline in its owner again.

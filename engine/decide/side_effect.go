@@ -272,7 +272,7 @@ func (s *Subject) hasOccasion(it *plan.Item, e resource.SideEffect) bool {
 		syncs := it.Action == action.Update || it.Action == action.Reclaim || it.Action == action.Adopt
 		return syncs && len(it.Calls) > 0 && writes(it, e.Param)
 	}
-	return slices.Contains(it.Needs, plan.GrantDelete) || replaces || len(s.CallsBeforeRetain(it)) > 0
+	return slices.Contains(it.Needs, plan.ApprovalDelete) || replaces || len(s.CallsBeforeRetain(it)) > 0
 }
 
 // writes reports whether an item may write a param. "" stands for any.

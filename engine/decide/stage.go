@@ -223,7 +223,7 @@ func (s *Subject) blockUnreadStage(it *plan.Item) {
 func (s *Subject) leaveToStage(it *plan.Item) {
 	args := append(s.recordedSchema().Stage.DeleteCommand(s.recordedStage()), "--region", s.Stack.Scope.Region)
 	s.NoLongerOurs = true
-	it.Act(action.Retain, plan.GrantChange,
+	it.Act(action.Retain, plan.ApprovalChange,
 		words.StageKeepsServing.With(s.StageName(), s.stage.otherUser, command.Shell(args...)))
 }
 
@@ -232,7 +232,7 @@ func (s *Subject) StageName() string { return s.recordedStage()[s.recordedSchema
 
 // EndsStage reports whether an item deletes a revision together with the stage that serves it.
 func (s *Subject) EndsStage(it *plan.Item) bool {
-	return s.stage.serves && it.MayUse(plan.GrantDelete) && s.ownStage() == nil
+	return s.stage.serves && it.MayUse(plan.ApprovalDelete) && s.ownStage() == nil
 }
 
 // RetainsServed reports whether a rollback's item retains a new revision that its stage still serves.

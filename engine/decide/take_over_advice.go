@@ -22,7 +22,7 @@ func (s *Subject) takeOverAdvice(obs *resource.Observation) (advice words.Messag
 	it := s.newItem()
 	it.Key = obs.Key
 	it.Physical = s.Provider.Schema().Physical(obs.Key)
-	it.Act(action.Adopt, plan.GrantAdopt)
+	it.Act(action.Adopt, plan.ApprovalAdopt)
 	s.planSync(&it, obs)
 	s.requireGuardConsent(&it)
 	if !it.CanRun() { // The plan with --take-over will say why.
@@ -31,7 +31,7 @@ func (s *Subject) takeOverAdvice(obs *resource.Observation) (advice words.Messag
 	if it.Loss != "" {
 		advice = append(advice, words.TakeOverLoses.With(it.Loss))
 	}
-	return append(advice, words.TakeOverWith.With(command.Shell(it.Approvals(nil)...)))
+	return append(advice, words.TakeOverWith.With(command.Shell(it.FlagsBeyond(nil)...)))
 }
 
 // AdviceAfterRefusedCreate returns the advice to take over an object that has appeared since the plan, and has made
@@ -44,7 +44,7 @@ func (s *Subject) AdviceAfterRefusedCreate(existing *resource.Observation) words
 
 // takeOver is the advice for an object that has not been read, so that its other approvals are not known.
 func takeOver(id, physical string) words.Message {
-	return words.TakeOverWith.With(plan.ApprovalLine(plan.GrantAdopt, id, physical))
+	return words.TakeOverWith.With(plan.ApprovalLine(plan.ApprovalAdopt, id, physical))
 }
 
 // probableMaker says that Lambda has probably created a log group, if the group has no tags, and either has the default
@@ -52,7 +52,7 @@ func takeOver(id, physical string) words.Message {
 func (s *Subject) probableMaker(obs *resource.Observation) words.Messages {
 	schema := s.Provider.Schema()
 	isUntagged := obs.Owner != nil && len(obs.Owner) == 0 && len(obs.Params[schema.TagParam].Items()) == 0
-	if !schema.HoldsLogs || !isUntagged {
+	if !schema.ContainsLogs || !isUntagged {
 		return nil
 	}
 	logsToIt := func(r *template.Resource) bool {

@@ -74,11 +74,11 @@ func unfinished() map[string]decision {
 func unfinishedRemovals() map[string]decision {
 	out := map[string]decision{
 		"our object is deleted": {of: removed(named, judged(verdict.Ours, fakes.Observation())),
-			action: action.Delete, needs: []plan.Grant{plan.GrantDelete}, check: calls("delete")},
+			action: action.Delete, needs: []plan.Approval{plan.ApprovalDelete}, check: calls("delete")},
 		"a presumed object needs its own approval": {of: removed(named, judged(verdict.Presumed, fakes.Observation())), action: action.Delete,
-			needs: []plan.Grant{plan.GrantDelete, plan.GrantPresumed}},
+			needs: []plan.Approval{plan.ApprovalDelete, plan.ApprovalPresumed}},
 		"S25: data loss needs its own approval": {of: removed(withData, judged(verdict.Presumed, fakes.Observation())), action: action.Delete,
-			needs: []plan.Grant{plan.GrantDelete, plan.GrantPresumed, plan.GrantDataLoss}, check: loses("log events")},
+			needs: []plan.Approval{plan.ApprovalDelete, plan.ApprovalPresumed, plan.ApprovalDataLoss}, check: loses("log events")},
 		"Retain keeps our object": {of: removed(named, judged(verdict.Ours, fakes.Observation()), policies(record.PolicyRetain, "")),
 			action: action.Retain, needs: change},
 		"a snapshot is refused": {of: removed(named, judged(verdict.Ours, fakes.Observation()), policies(record.PolicySnapshot, "")),

@@ -31,10 +31,10 @@ func existing() map[string]decision {
 			action: action.Update, needs: change, says: words.ChangesSettings.With("1 property"), check: calls("Update (size and label)")},
 		"S28: an edit of an unreturned immutable field replaces": {of: recorded(named, desired("Shape", "square"),
 			there(unread("Shape", resource.GapNotReturned))),
-			action: action.Replace, needs: []plan.Grant{plan.GrantReplace, plan.GrantDeleteFirst}},
+			action: action.Replace, needs: []plan.Approval{plan.ApprovalReplace, plan.ApprovalDeleteFirst}},
 		"S28: an edit of an absent immutable field replaces": {of: recorded(named, desired("Shape", "square"),
 			there(func(o *resource.Observation) { o.Params = o.Params.Without("Shape") })),
-			action: action.Replace, needs: []plan.Grant{plan.GrantReplace, plan.GrantDeleteFirst}},
+			action: action.Replace, needs: []plan.Approval{plan.ApprovalReplace, plan.ApprovalDeleteFirst}},
 		"S28: an absent immutable field that the template kept is no change": {of: recorded(named,
 			there(func(o *resource.Observation) { o.Params = o.Params.Without("Shape") })), action: action.Noop, needs: nothing},
 		"S28: a denied immutable field does not replace": {of: recorded(named, desired("Shape", "square"),
@@ -57,7 +57,7 @@ func existing() map[string]decision {
 		})), action: action.Noop, needs: nothing},
 		"S28: an edit of an immutable write-only field replaces": {of: recorded(named, desired("Seed", "b"), rec(func(r *record.Record) {
 			r.Params = r.Params.With("Seed", value.Of("a"))
-		})), action: action.Replace, needs: []plan.Grant{plan.GrantReplace, plan.GrantDeleteFirst}},
+		})), action: action.Replace, needs: []plan.Approval{plan.ApprovalReplace, plan.ApprovalDeleteFirst}},
 		"S29: an unreturned field is updated if the template changed it": {of: recorded(named, desired("Size", 4),
 			there(unread("Size", resource.GapNotReturned))),
 			action: action.Update, needs: change, says: words.ChangesSettings.With("1 property"), check: calls("Update (size and label)")},
@@ -106,7 +106,7 @@ func existing() map[string]decision {
 				r.Identity = resource.Identity{CreatedAt: now.Add(-time.Minute)}
 			})), action: action.Blocked, reason: verdict.Foreign, says: words.AnotherOneNow.With("creation time 2026-03-01T14:59:00Z")},
 		"another object is taken over on request": {of: recorded(named, there(identity("U9")), adopt("orders")), action: action.Adopt,
-			needs: []plan.Grant{plan.GrantAdopt}, says: words.TakenOver.With()},
+			needs: []plan.Approval{plan.ApprovalAdopt}, says: words.TakenOver.With()},
 		"S4: another store's tags on our object": {of: recorded(named, there(owner(resource.TagStore, "store-9"))),
 			action: action.Blocked, reason: verdict.Foreign, says: words.Retagged.With("store-9")},
 		"S4: an ancestor's tags with the recorded ID are ours": {of: recorded(named, there(owner(resource.TagStore, fakes.Ancestor))),
@@ -143,13 +143,13 @@ func existing() map[string]decision {
 			}}
 		}), action: action.Blocked, reason: verdict.Unsupported, says: words.CannotDo.With("Update: rejected")},
 		"S19: undoing drift on a presumed object needs approval": {of: recorded(named, presumed, there(read("Size", 4))), action: action.Update,
-			needs: []plan.Grant{plan.GrantChange, plan.GrantPresumed}, says: words.ProbablyYoursChanged.With("Size")},
+			needs: []plan.Approval{plan.ApprovalChange, plan.ApprovalPresumed}, says: words.ProbablyYoursChanged.With("Size")},
 		"S19: drift beyond an unfinished update needs approval": {of: recorded(named, presumed, desired("Label", "x"),
 			there(read("Size", 4), read("Label", "theirs")),
 			rec(func(r *record.Record) {
 				r.Params = r.Params.With("Label", value.Of("x"))
 				r.Pending = r.Params.With("Size", value.Of(4))
-			})), action: action.Update, needs: []plan.Grant{plan.GrantChange, plan.GrantPresumed}, says: words.ProbablyYoursChanged.With("Label")},
+			})), action: action.Update, needs: []plan.Approval{plan.ApprovalChange, plan.ApprovalPresumed}, says: words.ProbablyYoursChanged.With("Label")},
 		"S19: a template change to a presumed object is an ordinary update": {of: recorded(named, presumed, desired("Size", 4)),
 			action: action.Update, needs: change},
 		"an unknown value is an update": {of: recorded(named, func(s *Subject) { s.Desired = s.Desired.With("Note", value.Wait("Api.Arn")) }),

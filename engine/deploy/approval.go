@@ -21,7 +21,7 @@ import (
 //
 // For example, the user approves raising a log group's retention from 14 to 30 days, and somebody then sets it to 7.
 // Nobody has approved overwriting that value, so the task ends as stale, and needs a new plan. A task that lacks a
-// grant (one kind of approval, such as for a loss of data) ends as blocked, and names the flag.
+// approval (such as that for a loss of data) ends as blocked, and names the flag.
 
 // permit ends the task if the action goes beyond what was approved. A run decides again from a new read, so its item
 // may differ from the planned item. It may do the same or less; anything else needs a new plan (S17).
@@ -56,16 +56,16 @@ func (t *task) permit(it *plan.Item) ending {
 
 // lacking returns the approvals among needs that the task does not have.
 // Whoever approved the planned item has approved the ordinary steps that finish it, such as dropping the record of what is gone.
-func (t *task) lacking(needs []plan.Grant) []plan.Grant {
-	finishes := t.acted || covers(t.grants, t.planned.Needs)
-	return slices.DeleteFunc(slices.Clone(needs), func(g plan.Grant) bool {
-		return slices.Contains(t.grants, g) || (g == plan.GrantChange && finishes)
+func (t *task) lacking(needs []plan.Approval) []plan.Approval {
+	finishes := t.acted || covers(t.approvals, t.planned.Needs)
+	return slices.DeleteFunc(slices.Clone(needs), func(approval plan.Approval) bool {
+		return slices.Contains(t.approvals, approval) || (approval == plan.ApprovalChange && finishes)
 	})
 }
 
-// covers reports whether grants has all of needs.
-func covers(grants, needs []plan.Grant) bool {
-	return !slices.ContainsFunc(needs, func(g plan.Grant) bool { return !slices.Contains(grants, g) })
+// covers reports whether approvals has all of needs.
+func covers(approvals, needs []plan.Approval) bool {
+	return !slices.ContainsFunc(needs, func(approval plan.Approval) bool { return !slices.Contains(approvals, approval) })
 }
 
 // permitUnplanned lets a task that no plan has shown take only the actions of its mode. Otherwise it ends the task
@@ -94,7 +94,7 @@ func (t *task) mayDoUnplanned(it *plan.Item) bool {
 		return it.Finding != nil && !t.noRetry
 	case action.Update:
 		isGuarded := (t.noWrite && it.Writes()) || t.mayCallForWork(it)
-		return !slices.Contains(it.Needs, plan.GrantPresumed) && it.Loss == "" && !isGuarded
+		return !slices.Contains(it.Needs, plan.ApprovalPresumed) && it.Loss == "" && !isGuarded
 	}
 	return false
 }
@@ -272,11 +272,11 @@ func (t *task) permitAfterWait(it *plan.Item) ending {
 	return proceed
 }
 
-// notApproved ends a task that lacks approvals, and lists the flags that grant them.
-func notApproved(it *plan.Item, missing []plan.Grant) ending {
+// notApproved ends a task that lacks approvals, and lists the flags that give them.
+func notApproved(it *plan.Item, missing []plan.Approval) ending {
 	lacking := *it
 	lacking.Needs = missing
-	flags := lacking.Approvals(nil)
+	flags := lacking.FlagsBeyond(nil)
 	why := words.RunNotApproved.With(command.Shell(flags...))
 	switch {
 	case lacking.IsHeld():
@@ -284,7 +284,7 @@ func notApproved(it *plan.Item, missing []plan.Grant) ending {
 	case len(flags) == 0: // --yes would have approved it, so the user has chosen what runs, as with the answer "keep".
 		why = words.RunLeftOut.With()
 	}
-	if slices.Contains(missing, plan.GrantOverwrite) { // An automatic rollback shows no plan that would give the reason.
+	if slices.Contains(missing, plan.ApprovalOverwrite) { // An automatic rollback shows no plan that would give the reason.
 		return ends(event.Blocked, append(slices.Clip(it.Why), why))
 	}
 	return ends(event.Blocked, why)
@@ -292,14 +292,14 @@ func notApproved(it *plan.Item, missing []plan.Grant) ending {
 
 // consented reports whether the user has allowed the task to destroy data.
 func (t *task) consented() bool {
-	return t.dataLoss || slices.Contains(t.grants, plan.GrantDataLoss)
+	return t.dataLoss || slices.Contains(t.approvals, plan.ApprovalDataLoss)
 }
 
 // guardEmpty blocks a delete that the plan showed as empty, unless the run's own count has proven that again (S25).
 func guardEmpty(s *decide.Subject) ending {
-	wasCounted := s.Holds.State != ""
-	if wasCounted && !s.Holds.IsEmpty() {
-		return ends(event.Blocked, plan.WhyNotEmpty(s.Holds))
+	wasCounted := s.Contents.State != ""
+	if wasCounted && !s.Contents.IsEmpty() {
+		return ends(event.Blocked, plan.WhyNotEmpty(s.Contents))
 	}
 	return proceed
 }

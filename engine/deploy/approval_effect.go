@@ -26,9 +26,9 @@ func (t *task) permitEffect(it *plan.Item) ending {
 		shown = t.deployment.remover(record.Ref{ID: it.ID})
 	}
 	var flags []string
-	for _, g := range shown.Unshown(it) {
-		if slices.Contains(t.grants, g) { // One that is missing is asked for as usual, and the next plan shows why.
-			flags = append(flags, it.Approval(g)...)
+	for _, approval := range shown.Unshown(it) {
+		if slices.Contains(t.approvals, approval) { // One that is missing is asked for as usual, and the next plan shows why.
+			flags = append(flags, it.FlagsFor(approval)...)
 		}
 	}
 	switch {

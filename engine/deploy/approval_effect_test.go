@@ -37,7 +37,7 @@ func TestTheApprovalOfAShorterRetentionDeletesNoLogGroup(t *testing.T) {
 	w.onLogGroup("CreateLogGroup", "/new", 0)
 	w.onLogGroup("PutRetentionPolicy", "/new", 365)
 	run := func() deploy.Outcome {
-		return w.run(w.allowing(retention("/new", "7"), "Keep", plan.GrantReplace, plan.GrantDataLoss))
+		return w.run(w.allowing(retention("/new", "7"), "Keep", plan.ApprovalReplace, plan.ApprovalDataLoss))
 	}
 	w.exits(deploy.ExitBlocked, run())
 	if groups := w.logGroups(); groups["/old"] != 90 || groups["/new"] != 7 {
@@ -53,11 +53,11 @@ func TestTheApprovalOfAShorterRetentionDeletesNoLogGroup(t *testing.T) {
 func TestALossThatOnlyTheRunFindsNeedsANewPlan(t *testing.T) {
 	w := newWorld(t)
 	wantDone(t, w.deploy(retention("/app", "30")))
-	longer := w.allowing(retention("/app", "60"), "Keep", plan.GrantDataLoss)
+	longer := w.allowing(retention("/app", "60"), "Keep", plan.ApprovalDataLoss)
 	w.onLogGroup("PutRetentionPolicy", "/app", 365)
 	w.exits(deploy.ExitBlocked, w.run(longer))
 	if days := w.logGroups()["/app"]; days != 365 {
 		t.Fatalf("the plan showed no loss, and the group keeps %d days", days)
 	}
-	wantDone(t, w.run(w.allowing(retention("/app", "60"), "Keep", plan.GrantDataLoss)))
+	wantDone(t, w.run(w.allowing(retention("/app", "60"), "Keep", plan.ApprovalDataLoss)))
 }

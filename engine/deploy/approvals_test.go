@@ -13,13 +13,13 @@ import (
 )
 
 // allowing is the request for text as a command line makes it: --yes, and some grants for one resource.
-func (w *world) allowing(text, id string, given ...plan.Grant) deploy.Request {
+func (w *world) allowing(text, id string, given ...plan.Approval) deploy.Request {
 	r := w.request(text)
-	grants := plan.Grants{}
-	grants.GiveAll(r.Plan, plan.GrantChange)
-	grants.Give(id, given...)
-	grants.FinishReplacements(r.Plan)
-	r.Approvals = grants.Approvals(r.Plan)
+	approvals := plan.Approvals{}
+	approvals.GiveAll(r.Plan, plan.ApprovalChange)
+	approvals.Give(id, given...)
+	approvals.FinishReplacements(r.Plan)
+	r.Approvals = approvals.Items(r.Plan)
 	return r
 }
 
@@ -43,7 +43,7 @@ func TestTheApprovalThatARunAsksForWorksInTheNext(t *testing.T) {
 	if why := reason(w.deploy(text), "Alarm"); why != words.RunNotApproved.With("--allow-replace Alarm").String() {
 		t.Fatalf("the run says: %s", why)
 	}
-	wantDone(t, w.run(w.allowing(text, "Alarm", plan.GrantReplace)))
+	wantDone(t, w.run(w.allowing(text, "Alarm", plan.ApprovalReplace)))
 	now := w.records()["Alarm"].Physical
 	if now == old || w.records()["Copy"].Params.Text("Value") != now || w.live("CloudWatch::Alarm") != 1 {
 		t.Errorf("%s became %s; %d alarms; the copy has %v", old, now, w.live("CloudWatch::Alarm"), w.records()["Copy"].Params)
@@ -59,7 +59,7 @@ func TestARefusedUpdateCreatesOneSuccessor(t *testing.T) {
 	w := newWorld(t)
 	wantDone(t, w.deploy(host("one")))
 	w.refuseUpdates()
-	wantDone(t, w.run(w.allowing(host("two"), "Host", plan.GrantReplace, plan.GrantDataLoss)))
+	wantDone(t, w.run(w.allowing(host("two"), "Host", plan.ApprovalReplace, plan.ApprovalDataLoss)))
 	if w.executed("CreateResource") != 2 || w.live("EC2::Instance") != 1 {
 		t.Errorf("%d creates left %d instances", w.executed("CreateResource"), w.live("EC2::Instance"))
 	}
@@ -72,10 +72,10 @@ func TestTheSameApprovalsFinishAStoppedReplacement(t *testing.T) {
 		w := newWorld(t)
 		wantDone(t, w.deploy(strings.Replace(text, "QueueName: b", "QueueName: a", 1)))
 		w.sim.AddFault(awssim.Fault{Operation: "PutParameter", Kind: awssim.Denied})
-		r := w.allowing(text, "Jobs", plan.GrantReplace, plan.GrantDataLoss)
+		r := w.allowing(text, "Jobs", plan.ApprovalReplace, plan.ApprovalDataLoss)
 		w.exits(deploy.ExitError, w.run(r))
 		if !samePlan {
-			r = w.allowing(text, "Jobs", plan.GrantReplace, plan.GrantDataLoss)
+			r = w.allowing(text, "Jobs", plan.ApprovalReplace, plan.ApprovalDataLoss)
 		}
 		wantDone(t, w.run(r))
 		w.wantRecorded("Address", "Jobs")
@@ -137,7 +137,7 @@ func TestTheEarlierTemplateReturnsToTheOldVersion(t *testing.T) {
 			w.exits(deploy.ExitError, w.deploy(text("green")))
 
 			r := w.request(text("blue"))
-			if it := r.Plan.Item("Thing", 0); it.ReturnsTo != 1 || !slices.Contains(it.Needs, plan.GrantReplace) {
+			if it := r.Plan.Item("Thing", 0); it.ReturnsTo != 1 || !slices.Contains(it.Needs, plan.ApprovalReplace) {
 				t.Fatalf("planned %s, needs %v: %s", it.Action, it.Needs, it.Detail)
 			}
 			wantDone(t, w.run(r))

@@ -44,7 +44,7 @@ func (t *task) caveatsAfter(result event.Result) []plan.Caveat {
 func (t *task) createdEmpty() words.Message {
 	id, retained := t.planned.ID, t.planned.RetainedData()
 	forget := t.line("state", "forget", t.stack.String(), id)
-	return words.CreatedEmpty.With(retained, forget, plan.ApprovalLine(plan.GrantAdopt, id, retained))
+	return words.CreatedEmpty.With(retained, forget, plan.ApprovalLine(plan.ApprovalAdopt, id, retained))
 }
 
 // collectCaveats returns the caveats of a run. Those about stages and aliases come first, because they matter most to callers.

@@ -39,7 +39,7 @@ func TestALostIntegrationIsPresumedOrChosen(t *testing.T) {
 			t.Errorf("its origin is %s and its status %s", r.Origin, r.Status)
 		}
 		w.wantNoop(text)
-		if it := w.planDestroy().Item("Endpoint", 0); !slices.Contains(it.Needs, plan.GrantPresumed) {
+		if it := w.planDestroy().Item("Endpoint", 0); !slices.Contains(it.Needs, plan.ApprovalPresumed) {
 			t.Errorf("destroying what is presumed ours asks for %v", it.Needs)
 		}
 	})
@@ -143,7 +143,7 @@ func TestAPlanNamesAPossibleDuplicate(t *testing.T) {
 	named := func(t *testing.T, w *world, text, id, physical string) {
 		t.Helper()
 		it := w.plan(w.graph(text)).Item(id, 0)
-		if it.Action != action.Create || !slices.Equal(it.Needs, []plan.Grant{plan.GrantChange}) {
+		if it.Action != action.Create || !slices.Equal(it.Needs, []plan.Approval{plan.ApprovalChange}) {
 			t.Errorf("planned as %s, which needs %v", it.Action, it.Needs)
 		}
 		if says := strings.Contains(it.Detail, command.Shell("--take-over", id+"="+physical)); says != (physical != "") {
@@ -382,10 +382,10 @@ func TestARouteIsIdentifiedByItsNaturalKey(t *testing.T) {
 func TestAnAPIWithARetainedChildIsNotDeleted(t *testing.T) {
 	testtool.Concurrent(t)
 	kept := strings.Replace(endpoint, "Properties", "DeletionPolicy: Retain\n    UpdateReplacePolicy: Retain\n    Properties", 1)
-	without := func(p *plan.Plan) []plan.Approval {
+	without := func(p *plan.Plan) []plan.ApprovedItem {
 		all := approveAll(p)
 		for i := range all {
-			all[i].Grants = slices.DeleteFunc(slices.Clone(all[i].Grants), func(g plan.Grant) bool { return g == plan.GrantDataLoss })
+			all[i].Approvals = slices.DeleteFunc(slices.Clone(all[i].Approvals), func(approval plan.Approval) bool { return approval == plan.ApprovalDataLoss })
 		}
 		return all
 	}
@@ -405,7 +405,7 @@ func TestAnAPIWithARetainedChildIsNotDeleted(t *testing.T) {
 				return slices.ContainsFunc(w.sim.State().Apis, func(a *awssim.Api) bool { return a.ID == old && len(a.Integrations) == 1 })
 			}
 			p, g := next(w)
-			i := slices.IndexFunc(p.Items, func(it plan.Item) bool { return it.ID == "Api" && slices.Contains(it.Needs, plan.GrantDataLoss) })
+			i := slices.IndexFunc(p.Items, func(it plan.Item) bool { return it.ID == "Api" && slices.Contains(it.Needs, plan.ApprovalDataLoss) })
 			if i < 0 || !strings.Contains(p.Items[i].Loss, "Endpoint") {
 				t.Fatalf("no consent is asked for the API: %+v", p.Items)
 			}
@@ -447,10 +447,10 @@ func TestDeletingAnotherStacksChildrenNeedsApproval(t *testing.T) {
 	p, err := planner.MakeDestroy(t.Context(), env, w.stack)
 	must(t, err)
 	it := p.Item("Api", 0)
-	if !slices.Contains(it.Needs, plan.GrantDataLoss) || !testtool.Says(it.Loss, words.InsideOfStack.With("*", "*", "partner")) {
+	if !slices.Contains(it.Needs, plan.ApprovalDataLoss) || !testtool.Says(it.Loss, words.InsideOfStack.With("*", "*", "partner")) {
 		t.Errorf("it needs %v and loses %q", it.Needs, it.Loss)
 	}
-	o := w.run(deploy.Request{Plan: p, Approvals: []plan.Approval{{ID: "Api", Gen: 1, Grants: []plan.Grant{plan.GrantDelete}}}})
+	o := w.run(deploy.Request{Plan: p, Approvals: []plan.ApprovedItem{{ID: "Api", Gen: 1, Approvals: []plan.Approval{plan.ApprovalDelete}}}})
 	if o.Exit == 0 || len(w.routes()) != 1 {
 		t.Errorf("exit %d, %d routes", o.Exit, len(w.routes()))
 	}

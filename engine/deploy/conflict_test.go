@@ -54,7 +54,7 @@ func TestAReplacementThatTheOldObjectBlocksDeletesFirstNextTime(t *testing.T) {
 				t.Errorf("generation %d is %s; want the old one in use again", old.Gen, old.Status)
 			}
 			it := w.plan(w.graph(c.after)).Item("It", 0)
-			if it.Order != plan.DeleteFirst || !slices.Contains(it.Needs, plan.GrantDeleteFirst) || !it.Why.Has(words.OldConflicted) {
+			if it.Order != plan.DeleteFirst || !slices.Contains(it.Needs, plan.ApprovalDeleteFirst) || !it.Why.Has(words.OldConflicted) {
 				t.Fatalf("planned %s, %s, which needs %v: %s", it.Action, it.Order, it.Needs, it.Detail)
 			}
 			if undone := w.plan(w.graph(c.before)).Item("It", 0); undone.Action == action.Replace {

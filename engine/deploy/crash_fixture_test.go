@@ -61,11 +61,11 @@ func (s mortalStore) Read(ctx context.Context, f func(record.View) error) error 
 	return s.Store.Read(ctx, f)
 }
 
-func (s mortalStore) Release(ctx context.Context, f record.Fence, e record.Run) error {
+func (s mortalStore) Release(ctx context.Context, f record.Fence, run record.Run) error {
 	if err := s.m.act(); err != nil {
 		return err
 	}
-	return s.Store.Release(ctx, f, e)
+	return s.Store.Release(ctx, f, run)
 }
 
 func (s mortalStore) AddEvidence(context.Context, record.Evidence) error {

@@ -81,5 +81,5 @@ func (t *task) recordConflict(ctx context.Context, s *decide.Subject, rec, old *
 	if state.Keeps(old.UpdateReplacePolicy) { // The next plan says what to do about the policy.
 		return failed(refusal)
 	}
-	return failed(words.RunOldConflicts.With(refusal, old.Physical, plan.ApprovalLine(plan.GrantDeleteFirst, rec.ID, "")))
+	return failed(words.RunOldConflicts.With(refusal, old.Physical, plan.ApprovalLine(plan.ApprovalDeleteFirst, rec.ID, "")))
 }

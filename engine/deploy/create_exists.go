@@ -249,7 +249,7 @@ func (t *task) explainSameRevision(rec *record.Record, newest string) words.Mess
 	}
 	holders := t.records.Find(isNewest)
 	if len(holders) == 0 {
-		return words.RunSameRevisionUnrecorded.With(plan.ApprovalLine(plan.GrantAdopt, rec.ID, newest))
+		return words.RunSameRevisionUnrecorded.With(plan.ApprovalLine(plan.ApprovalAdopt, rec.ID, newest))
 	}
 	if !t.leavesTemplate(holders[0].ID) {
 		return words.RunSameRevisionOnly.With()

@@ -83,8 +83,8 @@ func (t *task) custom(ctx context.Context, s *decide.Subject, it *plan.Item) end
 func (c *customStep) approved(ctx context.Context, it *plan.Item) ending {
 	replaced := c.unplanned() // This is the old ID of a resource that the handler has just replaced.
 	missing := c.lacking(it.Needs)
-	if replaced && slices.Contains(c.grants, plan.GrantReplace) {
-		missing = slices.DeleteFunc(missing, func(g plan.Grant) bool { return g == plan.GrantDelete })
+	if replaced && slices.Contains(c.approvals, plan.ApprovalReplace) {
+		missing = slices.DeleteFunc(missing, func(approval plan.Approval) bool { return approval == plan.ApprovalDelete })
 	}
 	switch {
 	case len(missing) > 0 && replaced && c.s.HasDefaultID():
@@ -101,13 +101,13 @@ func (c *customStep) approved(ctx context.Context, it *plan.Item) ending {
 
 // flagsForOldID returns the flags that the user must pass to send the Delete for a replaced physical ID. It names
 // --allow-replace instead of --allow-delete, because that covers the Delete in a later run too (S63).
-func flagsForOldID(it *plan.Item, missing []plan.Grant) string {
+func flagsForOldID(it *plan.Item, missing []plan.Approval) string {
 	var flags []string
-	for _, g := range missing {
-		if g == plan.GrantDelete {
-			g = plan.GrantReplace
+	for _, approval := range missing {
+		if approval == plan.ApprovalDelete {
+			approval = plan.ApprovalReplace
 		}
-		flags = append(flags, it.Approval(g)...)
+		flags = append(flags, it.FlagsFor(approval)...)
 	}
 	return command.Shell(flags...)
 }
@@ -204,7 +204,7 @@ func (c *customStep) choose() (record.Decision, ending) {
 // made.
 func (c *customStep) deleteUnanswered(ctx context.Context, q record.Request, physical string) ending {
 	if !c.consented() {
-		return notApproved(c.planned, []plan.Grant{plan.GrantDataLoss})
+		return notApproved(c.planned, []plan.Approval{plan.ApprovalDataLoss})
 	}
 	why := words.CustomGivenUp.With(q.Type)
 	c.closeRequest(&resource.CustomAnswer{Physical: physical, Failure: why.String()})

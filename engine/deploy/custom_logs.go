@@ -26,7 +26,7 @@ func (c *customStep) expectLogs() {
 // awaitLogs waits until a log group has the last lines of the handlers that this run has invoked.
 func (t *task) awaitLogs(ctx context.Context, rec *record.Record) ending {
 	due, isExpected := t.logsDue.Load(rec.Ref())
-	if !isExpected || !t.provider.Schema().HoldsLogs {
+	if !isExpected || !t.provider.Schema().ContainsLogs {
 		return proceed
 	}
 	return t.sleepUntil(ctx, due.(time.Time), words.CustomLogDelay.With())

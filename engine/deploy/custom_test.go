@@ -174,7 +174,7 @@ func TestCustomResourceWithANewIDIsReplaced(t *testing.T) {
 
 	g := w.graph(sized("a")) // the ID of generation 1 comes back
 	p := w.plan(g)
-	replace := plan.Approval{ID: "Thing", Grants: []plan.Grant{plan.GrantReplace, plan.GrantDataLoss}}
+	replace := plan.ApprovedItem{ID: "Thing", Approvals: []plan.Approval{plan.ApprovalReplace, plan.ApprovalDataLoss}}
 	w.exits(0, w.run(deploy.Request{Plan: p, Graph: g, Approvals: append(approveAll(p), replace)}))
 	if d := w.got("Update", "Delete")[1]; d.PhysicalID != "b" || d.ResourceProperties["Size"] != "b" {
 		t.Errorf("%+v", d)
@@ -185,10 +185,10 @@ func TestCustomResourceWithANewIDIsReplaced(t *testing.T) {
 // S63
 func TestTheRunNamesTheFlagsThatDeleteAnOldPhysicalID(t *testing.T) {
 	testtool.Concurrent(t)
-	for flags, given := range map[string][]plan.Grant{
+	for flags, given := range map[string][]plan.Approval{
 		"--allow-replace Thing --allow-data-loss Thing": nil,
-		"--allow-data-loss Thing":                       {plan.GrantReplace},
-		"--allow-replace Thing":                         {plan.GrantDataLoss},
+		"--allow-data-loss Thing":                       {plan.ApprovalReplace},
+		"--allow-replace Thing":                         {plan.ApprovalDataLoss},
 	} {
 		w := newCustomWorld(t)
 		w.handle(func(r *awssim.CustomRequest) {
@@ -196,7 +196,7 @@ func TestTheRunNamesTheFlagsThatDeleteAnOldPhysicalID(t *testing.T) {
 		})
 		w.exits(0, w.deploy(customStack("Size: a")))
 		r := w.request(customStack("Size: b"))
-		r.Approvals = append(r.Approvals, plan.Approval{ID: "Thing", Grants: given})
+		r.Approvals = append(r.Approvals, plan.ApprovedItem{ID: "Thing", Approvals: given})
 		o := w.run(r)
 		w.got("Create", "Update")
 		want := words.CustomOldStays.With("a", flags).String()
@@ -212,7 +212,7 @@ func TestCustomFailures(t *testing.T) {
 	failure := map[string]any{"Status": "FAILED", "Reason": "no luck", "PhysicalResourceId": "half"}
 	w.answer(failure)
 	w.exits(1, w.deploy(customStack("Size: 1")))
-	if it := w.plan(w.graph(customStack("Size: 1"))).Item("Thing", 0); !slices.Contains(it.Needs, plan.GrantDeleteFirst) {
+	if it := w.plan(w.graph(customStack("Size: 1"))).Item("Thing", 0); !slices.Contains(it.Needs, plan.ApprovalDeleteFirst) {
 		t.Errorf("the clean-up needs only %v", it.Needs)
 	}
 	w.answer(nil)
@@ -429,7 +429,7 @@ func TestCustomAutoDeleteEmptiesOnlyABucketThatGoes(t *testing.T) {
 	p, err := planner.MakeDestroy(t.Context(), w.planEnv(), w.stack)
 	must(t, err)
 	it := p.Item("Bucket", 0)
-	it.Needs = []plan.Grant{plan.GrantDelete}
+	it.Needs = []plan.Approval{plan.ApprovalDelete}
 	if w.exits(4, w.run(approved(p, nil))); len(w.objects()) != 1 || !strings.Contains(it.Loss, "3") {
 		t.Fatalf("objects %v, loss %q", w.objects(), it.Loss)
 	}
@@ -474,7 +474,7 @@ func TestCustomLogRetentionIsNativeOnlyWithTheCDKsFunction(t *testing.T) {
 		t.Error("no retention")
 	}
 	shorter := text(cdk, "RetentionInDays: 7, RemovalPolicy: destroy")
-	if it := w.plan(w.graph(shorter)).Item("Thing", 0); !slices.Contains(it.Needs, plan.GrantDataLoss) {
+	if it := w.plan(w.graph(shorter)).Item("Thing", 0); !slices.Contains(it.Needs, plan.ApprovalDataLoss) {
 		t.Errorf("a shorter retention needs only %v", it.Needs)
 	}
 	w.exits(0, w.deploy(shorter))

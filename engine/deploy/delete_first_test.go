@@ -54,7 +54,7 @@ func (w *world) live(typ string) (n int) {
 // withholding is the request for text without any approval for some resources.
 func (w *world) withholding(text string, ids ...string) deploy.Request {
 	r := w.request(text)
-	r.Approvals = slices.DeleteFunc(r.Approvals, func(a plan.Approval) bool { return slices.Contains(ids, a.ID) })
+	r.Approvals = slices.DeleteFunc(r.Approvals, func(a plan.ApprovedItem) bool { return slices.Contains(ids, a.ID) })
 	return r
 }
 
@@ -171,7 +171,7 @@ func TestAnObjectThatCouldBeKeptIsNotDeletedByAGeneralApproval(t *testing.T) {
 	for _, c := range []struct{ rest, id, text string }{{"", "Rule", rule}, {api, "Route", route}} {
 		w := newWorld(t)
 		wantDone(t, w.deploy(stack(c.rest, c.text)))
-		r := w.allowing(stack(c.rest, strings.Replace(c.text, c.id+":\n", "New:\n", 1)), c.id, plan.GrantDelete)
+		r := w.allowing(stack(c.rest, strings.Replace(c.text, c.id+":\n", "New:\n", 1)), c.id, plan.ApprovalDelete)
 		w.exits(deploy.ExitBlocked, w.run(r))
 		if w.executed("Delete"+c.id) > 0 || !r.Plan.Item("New", 0).Why.Has(words.KeepByMoving) {
 			t.Errorf("%d deletes; %s", w.executed("Delete"+c.id), r.Plan.Item("New", 0).Detail)
@@ -195,7 +195,7 @@ func TestAUniqueNameNeedsDeleteFirstAlsoWhereAWSAssignsTheID(t *testing.T) {
 	w := newWorld(t)
 	wantDone(t, w.deploy(stack(targetGroup("80"))))
 	r := w.request(stack(targetGroup("8080")))
-	if it := r.Plan.Item("Targets", 0); it.Order != plan.DeleteFirst || !slices.Contains(it.Needs, plan.GrantDeleteFirst) {
+	if it := r.Plan.Item("Targets", 0); it.Order != plan.DeleteFirst || !slices.Contains(it.Needs, plan.ApprovalDeleteFirst) {
 		t.Fatalf("planned %s, needs %v", it.Order, it.Needs)
 	}
 	wantDone(t, w.run(r))
@@ -226,7 +226,7 @@ func TestDeleteFirstExtendsToRemovedAndReplacedDependents(t *testing.T) {
 	}
 	r := w.request(text)
 	listener := r.Plan.Item("Listener", 0)
-	if !slices.Contains(listener.Needs, plan.GrantDeleteFirst) || r.Plan.Item("Shop", 0).Order != plan.DeleteFirst {
+	if !slices.Contains(listener.Needs, plan.ApprovalDeleteFirst) || r.Plan.Item("Shop", 0).Order != plan.DeleteFirst {
 		t.Errorf("the listener needs %v; the rule: %s", listener.Needs, r.Plan.Item("Shop", 0).Detail)
 	}
 	o := w.run(r)
@@ -318,7 +318,7 @@ func TestAnItemThatHoldsBackItsDependencySaysWhyItIsLeftOut(t *testing.T) {
 	}{
 		"not approved": {func(w *world) deploy.Request { return w.withholding(app("two", "new"), "Worker") }, "--allow-replace Worker"},
 		"approved in part": {func(w *world) deploy.Request {
-			return w.allowing(app("two", "new"), "Worker", plan.GrantReplace)
+			return w.allowing(app("two", "new"), "Worker", plan.ApprovalReplace)
 		}, "--allow-data-loss Worker"},
 		"blocked": {func(w *world) deploy.Request {
 			w.stranger("CreateQueue", map[string]any{"QueueName": "new"})

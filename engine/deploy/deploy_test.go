@@ -171,7 +171,7 @@ func TestAdoptionTagsAndThenSyncs(t *testing.T) {
 	adopt := map[string]string{"Logs": "/orders/app"}
 	p, err := planner.Make(t.Context(), w.planEnv(), g, w.stack, planner.Options{Adopt: adopt})
 	must(t, err)
-	if it := p.Item("Logs", 0); it.Action != action.Adopt || !slices.Contains(it.Needs, plan.GrantAdopt) {
+	if it := p.Item("Logs", 0); it.Action != action.Adopt || !slices.Contains(it.Needs, plan.ApprovalAdopt) {
 		t.Fatalf("planned %s %v: %s", it.Action, it.Needs, it.Detail)
 	}
 	w.exits(0, w.run(deploy.Request{Plan: p, Graph: g, Adopt: adopt, Approvals: approveAll(p)}))
@@ -299,14 +299,14 @@ func TestReplaceDeleteFirstNeedsEveryApproval(t *testing.T) {
 	moved := strings.Replace(whole, "RetentionInDays: 14", "RetentionInDays: 14, LogGroupClass: INFREQUENT_ACCESS", 1)
 	g := w.graph(moved)
 	needs := w.plan(g).Item("Logs", 0).Needs
-	if want := []plan.Grant{plan.GrantReplace, plan.GrantDeleteFirst, plan.GrantDataLoss}; !slices.Equal(needs, want) {
+	if want := []plan.Approval{plan.ApprovalReplace, plan.ApprovalDeleteFirst, plan.ApprovalDataLoss}; !slices.Equal(needs, want) {
 		t.Fatalf("needs %v, want %v", needs, want)
 	}
 	for i := range needs {
 		p := w.plan(g)
 		before := len(w.sim.Log())
 		missing := slices.Delete(slices.Clone(needs), i, i+1)
-		o := w.run(deploy.Request{Plan: p, Graph: g, Approvals: []plan.Approval{{ID: "Logs", Grants: missing}}})
+		o := w.run(deploy.Request{Plan: p, Graph: g, Approvals: []plan.ApprovedItem{{ID: "Logs", Approvals: missing}}})
 		if o.Exit != deploy.ExitBlocked || len(w.changing(before)) > 0 {
 			t.Errorf("without %s: exit %d, sent %v", needs[i], o.Exit, w.changing(before))
 		}

@@ -44,7 +44,7 @@ func (r *Request) withheld() (addresses []record.Address) {
 	if r.Plan.Verb != plan.VerbDeploy {
 		return nil
 	}
-	grants := plan.GrantsOf(r.Approvals)
+	approvals := plan.ApprovalsOf(r.Approvals)
 	find := r.part().Finder()
 	selectsTarget := func(s plan.Suggestion) bool { return find(s.Move.To.ID, 0) != nil }
 	for i := range r.Plan.Items {
@@ -53,7 +53,7 @@ func (r *Request) withheld() (addresses []record.Address) {
 		if isUnaffected {
 			continue
 		}
-		if it.IsSuspectedMove() && !(it.CanRun() && grants.Covers(it)) {
+		if it.IsSuspectedMove() && !(it.CanRun() && approvals.Covers(it)) {
 			addresses = append(addresses, record.Address{Stack: r.Plan.Stack.Name, ID: it.ID})
 		}
 		for _, s := range it.LooksMoved {

@@ -243,7 +243,7 @@ func (x *explorer) deployAll(e deploy.Env, approved func(plan.Item) bool) {
 	grants := approveAll(p)
 	r := deploy.Request{Plan: p, Graph: g, Adopt: x.adopt, Parallel: 1}
 	if approved != nil {
-		grants = slices.DeleteFunc(grants, func(a plan.Approval) bool { return !approved(*p.Item(a.ID, a.Gen)) })
+		grants = slices.DeleteFunc(grants, func(a plan.ApprovedItem) bool { return !approved(*p.Item(a.ID, a.Gen)) })
 		r.Strict = rapid.Bool().Draw(x.rt, "strict")
 		if id := p.Items[0].ID; rapid.Bool().Draw(x.rt, "only") {
 			r.Selected = []string{id}

@@ -127,7 +127,7 @@ func (d *deployment) doomed() map[record.Ref]bool {
 	doomed := map[record.Ref]bool{}
 	for i := range d.part.Items {
 		switch it := &d.part.Items[i]; {
-		case !it.CanRun() || !d.approved(it) || d.held[it] != "":
+		case !it.CanRun() || !d.approved(it) || d.waiting[it] != "":
 			// It will not run.
 		case it.Removal:
 			doomed[it.Ref()] = true

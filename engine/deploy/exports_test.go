@@ -141,7 +141,7 @@ func TestAnUnforeseenReplacementEndsNoImportedExport(t *testing.T) {
 	wantDone(t, w.deploy(stack(alarm("1"))+export))
 	wantDone(t, w.run(w.importRequest()))
 	w.refuseUpdates()
-	w.exits(deploy.ExitBlocked, w.run(w.allowing(stack(alarm("2"))+export, "Alarm", plan.GrantReplace)))
+	w.exits(deploy.ExitBlocked, w.run(w.allowing(stack(alarm("2"))+export, "Alarm", plan.ApprovalReplace)))
 	if w.executed("CreateResource") != 1 || len(w.outputs()) != 1 {
 		t.Errorf("%d creates; outputs %v", w.executed("CreateResource"), w.outputs())
 	}

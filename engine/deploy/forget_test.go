@@ -172,7 +172,7 @@ func TestATombstoneBecomesARecordAgain(t *testing.T) {
 	}
 	p, err := planner.MakeRemoval(t.Context(), w.planEnv(), w.stack, r.Ref())
 	must(t, err)
-	if it := p.Item("Api", 1); len(p.Items) != 1 || it.Action != action.Delete || it.Needs[0] != plan.GrantDelete {
+	if it := p.Item("Api", 1); len(p.Items) != 1 || it.Action != action.Delete || it.Needs[0] != plan.ApprovalDelete {
 		t.Fatalf("planned %+v", p.Items)
 	}
 	if o := w.run(approved(p, nil)); o.Exit != 0 || len(w.sim.State().Apis) != 0 || len(w.records()) != 0 {

@@ -74,7 +74,7 @@ func (d *deployment) itemsOfCommand(s *decide.Subject) []plan.Item {
 func (d *deployment) heirStacks() (names []string) {
 	var rules []plan.Member
 	for _, s := range d.holders {
-		rules = append(rules, s.HeldMembers()...)
+		rules = append(rules, s.KeptMembers()...)
 	}
 	for _, r := range d.leaving() {
 		provider, isKnown := d.env.Cloud.Provider(r.Type)

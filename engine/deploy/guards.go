@@ -40,7 +40,7 @@ func checkGuardsOfMoves(v record.View, r *Request, moves []record.Move) error {
 	if err != nil {
 		return err
 	}
-	grants := plan.GrantsOf(r.Approvals)
+	approvals := plan.ApprovalsOf(r.Approvals)
 	for _, m := range pending {
 		guards, err := forbidMove(v, record.StackID{Name: m.From.Stack, Scope: r.Plan.Stack.Scope}, m)
 		if err != nil {
@@ -53,7 +53,7 @@ func checkGuardsOfMoves(v record.View, r *Request, moves []record.Move) error {
 		isPassed := func(it *plan.Item) bool {
 			return it.ID == id && it.PassesLifted() && len(guards.Without(it.Lifted)) == 0
 		}
-		if len(guards) > 0 && !(r.Plan.Any(isPassed) && grants.Has(id, plan.GrantUnguarded)) {
+		if len(guards) > 0 && !(r.Plan.Any(isPassed) && approvals.Has(id, plan.ApprovalUnguarded)) {
 			return words.MoveForbidden.With(m, plan.WhyForbidden(guards[0])).AsRefusal()
 		}
 	}
@@ -84,8 +84,8 @@ func (t *task) permitByGuards(it *plan.Item) ending {
 	if staying := t.planned.Never.Under(keys...); len(staying) > 0 {
 		return ends(event.Blocked, words.Messages{plan.WhyForbidden(staying[0]), words.LiftFirst.With()})
 	}
-	if len(t.planned.Lifted.Under(keys...)) > 0 && !slices.Contains(t.grants, plan.GrantUnguarded) {
-		return notApproved(it, []plan.Grant{plan.GrantUnguarded})
+	if len(t.planned.Lifted.Under(keys...)) > 0 && !slices.Contains(t.approvals, plan.ApprovalUnguarded) {
+		return notApproved(it, []plan.Approval{plan.ApprovalUnguarded})
 	}
 	return proceed
 }

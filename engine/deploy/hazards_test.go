@@ -79,10 +79,10 @@ func TestATablesItemsNeedTheirOwnConsent(t *testing.T) {
 			t.Errorf("%d tables are left, %d deletes", len(w.sim.State().Tables), w.executed("DeleteTable"))
 		}
 	}
-	without := func(p *plan.Plan) []plan.Approval {
+	without := func(p *plan.Plan) []plan.ApprovedItem {
 		out := approveAll(p)
 		for i := range out {
-			out[i].Grants = slices.DeleteFunc(slices.Clone(out[i].Grants), func(g plan.Grant) bool { return g == plan.GrantDataLoss })
+			out[i].Approvals = slices.DeleteFunc(slices.Clone(out[i].Approvals), func(approval plan.Approval) bool { return approval == plan.ApprovalDataLoss })
 		}
 		return out
 	}
@@ -100,7 +100,7 @@ func TestATablesItemsNeedTheirOwnConsent(t *testing.T) {
 		wantDone(t, w.deploy(stack(table)))
 		g := w.graph(stack(strings.ReplaceAll(table, "AttributeName: id", "AttributeName: key")))
 		p := w.plan(g)
-		if it := p.Item("Table", 0); it.Action != action.Replace || !slices.Contains(it.Needs, plan.GrantDataLoss) {
+		if it := p.Item("Table", 0); it.Action != action.Replace || !slices.Contains(it.Needs, plan.ApprovalDataLoss) {
 			t.Errorf("planned %s, which needs %v", it.Action, it.Needs)
 		}
 		if o := w.run(deploy.Request{Plan: p, Graph: g, Approvals: without(p)}); o.Exit != deploy.ExitBlocked {

@@ -123,6 +123,6 @@ func (t *task) writtenSinceImport(ctx context.Context, rec *record.Record) bool 
 		runs, err = v.Runs(t.stack)
 		return err
 	})
-	i := slices.IndexFunc(runs, func(e record.Run) bool { return e.ID == rec.CreatedBy && e.BeginsTrial() })
+	i := slices.IndexFunc(runs, func(run record.Run) bool { return run.ID == rec.CreatedBy && run.BeginsTrial() })
 	return err != nil || i < 0 || rec.TouchedAt.After(runs[i].Ended)
 }

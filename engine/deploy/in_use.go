@@ -17,11 +17,11 @@ import (
 // A run ends nothing that a record still refers to (S95). The clean-up simply reads the records again (findKept). But
 // some changes cannot wait for it. For example, a new StreamViewType closes a table's stream at once, and the event
 // source mapping of another stack can only follow afterwards. Such a change starts only if the reader's change is
-// approved and still to come (holdForReaders).
+// approved and still to come (keepForReaders).
 
-// holdForReaders returns the run without the changes that would leave a reader with a closed stream, or with an object
+// keepForReaders returns the run without the changes that would leave a reader with a closed stream, or with an object
 // that is deleted first. In a rollback, the dependents of such a change still go back.
-func (d *deployment) holdForReaders(ctx context.Context) (*deployment, error) {
+func (d *deployment) keepForReaders(ctx context.Context) (*deployment, error) {
 	schemas := state.SchemasOf(d.env.Cloud)
 	endings := guard.EndingsOf(d.part, d.atStart.Records(), schemas)
 	if !slices.ContainsFunc(endings.All, func(e state.Ending) bool { return e.IsImmediate }) {
@@ -51,7 +51,7 @@ func (d *deployment) holdForReaders(ctx context.Context) (*deployment, error) {
 }
 
 func (d *deployment) willRun(it *plan.Item) bool {
-	return it.CanRun() && d.approved(it) && d.held[it] == ""
+	return it.CanRun() && d.approved(it) && d.waiting[it] == ""
 }
 
 // changeOfReader returns the item of this command that ends a reader's use, or nil, and whether that item is still

@@ -43,7 +43,7 @@ func (s *activeRun) loadEarlierRuns(ctx context.Context) error {
 // counts only for a run on this machine, because another machine's clock cannot be trusted (S46).
 func (s *activeRun) sentBy(run string, recorded time.Time) time.Time {
 	sender := s.lock.Owner
-	if at := slices.IndexFunc(s.earlierRuns, func(e record.Run) bool { return e.ID == run }); at >= 0 {
+	if at := slices.IndexFunc(s.earlierRuns, func(other record.Run) bool { return other.ID == run }); at >= 0 {
 		sender = s.earlierRuns[at].Owner
 	} else if s.lock.Taken != nil {
 		sender = s.lock.Taken.Owner

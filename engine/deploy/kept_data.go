@@ -55,7 +55,7 @@ func (d *deployment) letGoBefore(it *plan.Item) []record.Ref {
 		return nil
 	}
 	schema, isKnown := state.SchemasOf(d.env.Cloud)(it.Type)
-	isNamedData := it.Serves == "" && isKnown && schema.HoldsAppData()
+	isNamedData := it.Serves == "" && isKnown && schema.ContainsAppData()
 	followersOf := func(keeper *plan.Item) []*plan.Item {
 		return lists.Where(d.part.Items, func(other *plan.Item) bool {
 			isUsed := isNamedData && slices.Contains(other.DependsOn, keeper.ID) // A removal lists its dependents.
@@ -128,7 +128,7 @@ func (t *task) demandedReplacement(e ending) *plan.Item {
 		return nil
 	}
 	// A retained object loses no data, but the app does. For a planned replacement, the planner adds this loss (S74).
-	if schema := t.provider.Schema(); schema.HoldsAppData() && len(t.demanded.Lost) == 0 {
+	if schema := t.provider.Schema(); schema.ContainsAppData() && len(t.demanded.Lost) == 0 {
 		t.demanded.LeavesData = true
 		t.demanded.Lose(words.StartsEmpty.With(t.demanded.Old, schema.Data))
 	}

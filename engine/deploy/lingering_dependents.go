@@ -26,22 +26,22 @@ func (t *task) awaitRelease(ctx context.Context, rec *record.Record) ending {
 	for n := 0; ; n++ {
 		var held string
 		var err error
-		t.withSlot(func() { held, err = resource.Held(ctx, t.provider, rec.Key, rec.Params) })
+		t.withSlot(func() { held, err = resource.StillUsed(ctx, t.provider, rec.Key, rec.Params) })
 		switch {
 		case ctx.Err() != nil && err != nil:
 			return ends(event.Skipped, words.RunStoppedDeleting.With())
 		case resource.Is(err, resource.AccessDenied): // No later run could tell either.
-			t.out.emit(event.Warning{ID: rec.ID, Text: words.HeldNotVisible.With(err).String()})
+			t.out.emit(event.Warning{ID: rec.ID, Text: words.UseNotVisible.With(err).String()})
 			return proceed
 		case err != nil:
-			return failed(words.HeldNotVisible.With(err))
+			return failed(words.UseNotVisible.With(err))
 		case held == "":
 			return proceed
 		case !t.now().Before(deadline):
-			t.out.emit(event.Warning{ID: rec.ID, Text: words.HeldTooLong.With(held).String()})
+			t.out.emit(event.Warning{ID: rec.ID, Text: words.UsedTooLong.With(held).String()})
 			return proceed
 		}
-		t.phase("confirm", words.StillHeld.With(held).String(), deadline)
+		t.phase("confirm", words.UsedAfterDelete.With(held).String(), deadline)
 		if !t.sleepInLongWait(ctx, pace.Pause(n)) {
 			return ends(event.Skipped, words.RunStoppedDeleting.With())
 		}

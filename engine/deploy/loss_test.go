@@ -53,7 +53,7 @@ func TestAnUpdateThatLosesDataNeedsConsent(t *testing.T) {
 			g, before := w.graph(stack(c.to)), len(w.sim.Log())
 			p := w.plan(g)
 			it := p.Items[len(p.Items)-1]
-			o := w.run(deploy.Request{Plan: p, Graph: g, Approvals: []plan.Approval{{ID: it.ID, Grants: []plan.Grant{plan.GrantChange}}}})
+			o := w.run(deploy.Request{Plan: p, Graph: g, Approvals: []plan.ApprovedItem{{ID: it.ID, Approvals: []plan.Approval{plan.ApprovalChange}}}})
 			asks, held := strings.Contains(problems(o), "--allow-data-loss "+it.ID), len(w.changing(before)) == 0
 			if asks != c.loses || held != c.loses || (it.Loss != "") != c.loses {
 				t.Errorf("loss %q, sent %v: %s", it.Loss, w.changing(before), problems(o))
@@ -68,7 +68,7 @@ func TestAnotherKeyTypeReplacesTheTable(t *testing.T) {
 	w := newWorld(t)
 	wantDone(t, w.deploy(stack(table)))
 	text := stack(strings.Replace(table, "AttributeType: S", `AttributeType: "N"`, 1))
-	if it := w.plan(w.graph(text)).Item("Table", 0); it.Action != action.Replace || !slices.Contains(it.Needs, plan.GrantDataLoss) {
+	if it := w.plan(w.graph(text)).Item("Table", 0); it.Action != action.Replace || !slices.Contains(it.Needs, plan.ApprovalDataLoss) {
 		t.Fatalf("%s, needs %v: %s", it.Action, it.Needs, it.Detail)
 	}
 	wantDone(t, w.deploy(text))

@@ -23,11 +23,11 @@ func neededMoves(ctx context.Context, env Env, r *Request) (moves []record.Move,
 	if len(r.Plan.Moves) == 0 {
 		return nil, nil
 	}
-	grants := plan.GrantsOf(r.Approvals)
+	approvals := plan.ApprovalsOf(r.Approvals)
 	starting := map[string]bool{}
 	part := r.part()
-	approved := func(it *plan.Item) bool { return it.CanRun() && mayStart(it, grants[it.ID]) }
-	held := part.HeldBack(approved)
+	approved := func(it *plan.Item) bool { return it.CanRun() && mayStart(it, approvals[it.ID]) }
+	held := part.Waiting(approved)
 	for _, it := range lists.Where(part.Items, approved) {
 		isWaiting := held[it] != "" && r.skips.why == nil // What an automatic rollback skips may still let its dependents run.
 		starting[it.ID] = starting[it.ID] || !isWaiting

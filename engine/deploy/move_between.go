@@ -79,16 +79,16 @@ func endMoveRun(ctx context.Context, env Env, lock record.Lock, result words.Mes
 	if failure != nil {
 		return abort(ctx, env, lock, failure)
 	}
-	e := lock.Begun()
-	e.Ended = env.Clock.Now().UTC()
-	e.Result = result.String()
-	return env.Store.Release(context.WithoutCancel(ctx), lock.Fence(), e)
+	run := lock.Begun()
+	run.Ended = env.Clock.Now().UTC()
+	run.Result = result.String()
+	return env.Store.Release(context.WithoutCancel(ctx), lock.Fence(), run)
 }
 
 // reportDeparture reports the result of a resource that moves to another stack. The move happened before the run began,
 // unless it was held back.
 func (d *deployment) reportDeparture(it *plan.Item) {
-	t := &task{activeRun: d.activeRun, planned: it, gen: it.Gen, grants: d.grants(it)}
+	t := &task{activeRun: d.activeRun, planned: it, gen: it.Gen, approvals: d.approvalsOf(it)}
 	end := ends(event.Done, words.RunMoved.With(it.ID, it.MovesTo))
 	if here := d.records.Generation(it.Ref()); here != nil && here.Physical == it.Physical {
 		end = d.whyNotStart(t)

@@ -180,7 +180,7 @@ func TestALinkIsProvenOnlyBetweenOurOwnObjects(t *testing.T) {
 				t.Errorf("its origin is %s, want %s", got, c.want)
 			}
 			removal := w.planRollback(o.RunID).Item("Link", 0)
-			if !removal.CanRun() || removal.Asks(plan.GrantPresumed) != (c.want == record.Presumed) {
+			if !removal.CanRun() || removal.Asks(plan.ApprovalPresumed) != (c.want == record.Presumed) {
 				t.Errorf("a rollback plans %s, which needs %v", removal.Action, removal.Needs)
 			}
 		})

@@ -174,7 +174,7 @@ func TestANatGatewayThatFailsSaysWhyAndIsReplaced(t *testing.T) {
 		t.Errorf("it is %s: %s", result(o, "Nat"), reason(o, "Nat"))
 	}
 	request := w.request(text)
-	request.Approvals = append(request.Approvals, plan.Approval{ID: "Nat", Grants: []plan.Grant{plan.GrantReplace, plan.GrantDeleteFirst}})
+	request.Approvals = append(request.Approvals, plan.ApprovedItem{ID: "Nat", Approvals: []plan.Approval{plan.ApprovalReplace, plan.ApprovalDeleteFirst}})
 	wantDone(t, w.run(request))
 	w.wantOneNetwork()
 }

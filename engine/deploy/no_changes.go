@@ -88,13 +88,13 @@ func HasUnstoredTemplate(v record.View, runs []record.Run, p *plan.Plan, g *temp
 }
 
 // SupersedesUnfinished reports whether a deploy without changes must run to take the place of an unfinished rollback.
-// It also must after a deploy with blocked deletes or several layers, because an export needs one complete template.
+// It also must after a deploy with blocked deletes or several overlays, because an export needs one complete template.
 func SupersedesUnfinished(runs []record.Run, p *plan.Plan) bool {
 	last := record.TargetBefore(runs, len(runs))
 	if !p.IsComplete() || last < 0 {
 		return false
 	}
-	bringsOneTemplate := len(runs[last].Basis.Layers) > 0 && len(p.Basis.Layers) == 0
+	bringsOneTemplate := len(runs[last].Basis.Overlays) > 0 && len(p.Basis.Overlays) == 0
 	return !runs[last].Complete() || bringsOneTemplate
 }
 

@@ -81,7 +81,7 @@ func TestAFixedNameIsDeletedFirst(t *testing.T) {
 	w.elapse()
 	next := stack(strings.Replace(named(role, "worker"), "RoleName:", "Path: /orders/\n      RoleName:", 1))
 	it := w.plan(w.graph(next)).Item("Role", 0)
-	if it.Action != action.Replace || it.Order != plan.DeleteFirst || !slices.Contains(it.Needs, plan.GrantDeleteFirst) ||
+	if it.Action != action.Replace || it.Order != plan.DeleteFirst || !slices.Contains(it.Needs, plan.ApprovalDeleteFirst) ||
 		it.Reason == verdict.Foreign {
 		t.Errorf("planned %s %s %v: %s", it.Action, it.Order, it.Needs, it.Detail)
 	}
@@ -326,8 +326,8 @@ func TestARefusedUpdateIsNoReplacement(t *testing.T) {
 // S25: a retained object loses no data, so it needs no such approval.
 func TestARetainedObjectNeedsNoDataLossApproval(t *testing.T) {
 	renamed := strings.Replace(logs, "/orders/app", "/orders/next", 1)
-	for policy, want := range map[string][]plan.Grant{
-		"Retain": {plan.GrantReplace}, "Delete": {plan.GrantReplace, plan.GrantDataLoss},
+	for policy, want := range map[string][]plan.Approval{
+		"Retain": {plan.ApprovalReplace}, "Delete": {plan.ApprovalReplace, plan.ApprovalDataLoss},
 	} {
 		t.Run(policy, func(t *testing.T) {
 			w := newWorld(t)

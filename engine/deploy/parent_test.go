@@ -124,7 +124,7 @@ func TestChildrenBlockADeleteFirstReplacement(t *testing.T) {
 			wantDone(t, w.deploy(stack(c.before, c.child)))
 			w.wantStopped(w.request(stack(c.after, c.child)), c.id, words.HasChildren)
 			unapproved := w.request(stack(c.after))
-			unapproved.Approvals = slices.DeleteFunc(unapproved.Approvals, func(a plan.Approval) bool { return a.ID != c.id })
+			unapproved.Approvals = slices.DeleteFunc(unapproved.Approvals, func(a plan.ApprovedItem) bool { return a.ID != c.id })
 			if n := len(w.sim.Log()); w.run(unapproved).Exit != deploy.ExitBlocked || len(w.changing(n)) > 0 {
 				t.Errorf("the child stays, but the run sent %v", w.changing(n))
 			}

@@ -108,7 +108,7 @@ func TestAPolicyIsIdentifiedByItsDocument(t *testing.T) {
 			t.Errorf("by %s after %d puts", r.Origin, w.executed("PutRolePolicy"))
 		}
 		w.wantNoop(text)
-		if it := w.planDestroy().Item("Policy", 0); !slices.Contains(it.Needs, plan.GrantPresumed) {
+		if it := w.planDestroy().Item("Policy", 0); !slices.Contains(it.Needs, plan.ApprovalPresumed) {
 			t.Errorf("its deletion needs %v", it.Needs)
 		}
 		wantDone(t, w.destroy())
@@ -167,7 +167,7 @@ func TestAPolicyOfTwoTypesIsOneObject(t *testing.T) {
 	t.Run("named anew as the other type, approving its delete is not enough", func(t *testing.T) {
 		w := newWorld(t)
 		wantDone(t, w.deploy(stack(role, policy)))
-		o := w.run(w.allowing(stack(role, again), "Policy", plan.GrantDelete))
+		o := w.run(w.allowing(stack(role, again), "Policy", plan.ApprovalDelete))
 		if result(o, "Again") != event.Blocked || result(o, "Policy") != event.Skipped || w.executed("DeleteRolePolicy") != 0 {
 			t.Errorf("%s", problems(o))
 		}

@@ -97,7 +97,7 @@ func (d *deployment) storeContents(ctx context.Context) {
 	if len(publications) == 0 || d.req.Graph == nil {
 		return
 	}
-	running := lists.Where(d.part.Items, func(it *plan.Item) bool { return it.CanRun() && d.approved(it) && d.held[it] == "" })
+	running := lists.Where(d.part.Items, func(it *plan.Item) bool { return it.CanRun() && d.approved(it) && d.waiting[it] == "" })
 	isUpToDate := d.req.Plan.Verb == plan.VerbDeploy && d.followsCompleteRun()
 	var changes []change
 	for i := range publications {

@@ -41,7 +41,7 @@ func TestALostAddressIsShownAndNeedsNoConsent(t *testing.T) {
 	testtool.Concurrent(t)
 	w := newWorld(t, quickCloud)
 	wantDone(t, w.deploy(stack("  Api: {Type: AWS::ApiGateway::RestApi, Properties: {Name: orders}}\n")))
-	if it := w.planDestroy().Item("Api", 0); it.Loss == "" || slices.Contains(it.Needs, plan.GrantDataLoss) {
+	if it := w.planDestroy().Item("Api", 0); it.Loss == "" || slices.Contains(it.Needs, plan.ApprovalDataLoss) {
 		t.Errorf("loses %q, needs %v", it.Loss, it.Needs)
 	}
 }

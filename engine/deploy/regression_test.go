@@ -240,7 +240,7 @@ func TestAPresumedObjectIsNotRevertedWithoutApproval(t *testing.T) {
 	if result(o, "Endpoint") != event.Blocked || w.executed("UpdateIntegration") != 0 {
 		t.Errorf("%s, %d updates of ours: want it blocked, and none", problems(o), w.executed("UpdateIntegration"))
 	}
-	if it := w.plan(g).Item("Endpoint", 0); !slices.Contains(it.Needs, plan.GrantPresumed) {
+	if it := w.plan(g).Item("Endpoint", 0); !slices.Contains(it.Needs, plan.ApprovalPresumed) {
 		t.Errorf("changing it back asks for %v", it.Needs)
 	}
 	wantDone(t, w.deploy(text)) // with every approval

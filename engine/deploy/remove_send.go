@@ -34,7 +34,7 @@ func (t *task) sendDelete(ctx context.Context, s *decide.Subject) (*sentDelete, 
 	if t.sharesObject(rec) {
 		return nil, ends(event.Blocked, words.RunSameObject.With())
 	}
-	expectsSnapshot := slices.Contains(t.planned.Needs, plan.GrantDataLoss) && !t.planned.Marks.SkipsSnapshot
+	expectsSnapshot := slices.Contains(t.planned.Needs, plan.ApprovalDataLoss) && !t.planned.Marks.SkipsSnapshot
 	if expectsSnapshot && s.SkipsSnapshot() {
 		return nil, ends(event.Stale, words.SnapshotNowImpossible.With())
 	}

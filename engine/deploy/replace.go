@@ -210,7 +210,7 @@ func (d *deployment) oldVersionTask(it *plan.Item, old *record.Record) (*task, e
 		Status: old.Status, Marks: plan.Marks{LosesMembers: it.Marks.LosesMembers}}
 	t, err := d.newTask(removal)
 	t.mode = removingReplaced
-	t.grants = d.grants(it)
+	t.approvals = d.approvalsOf(it)
 	t.undo = "" // In a rollback too, it goes as a replaced version.
 	return t, err
 }

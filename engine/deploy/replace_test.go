@@ -35,7 +35,7 @@ func TestAPlanAsksForTheReplacementsThatFollow(t *testing.T) {
 
 	w.deleteJobsQueue() // it returns with the same ARN
 	it := w.plan(w.graph(renamed)).Item("Source", 0)
-	if it.Approvals(nil) != nil || !slices.Contains(it.ReplacementFlags(), "Source") {
+	if it.FlagsBeyond(nil) != nil || !slices.Contains(it.ReplacementFlags(), "Source") {
 		t.Errorf("needs %v, and may need %v", it.Needs, it.MayNeed)
 	}
 }

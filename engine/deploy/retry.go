@@ -102,7 +102,7 @@ func (t *task) withRetainedUser(rec *record.Record, refusal error) error {
 		return refusal
 	}
 	if users := t.records.RetainedDependents(rec); len(users) > 0 {
-		return words.HeldByRetained.With(users[0].ID)
+		return words.UsedByRetained.With(users[0].ID)
 	}
 	return refusal
 }

@@ -201,7 +201,7 @@ func TestAFailedFunctionEndsAtOnceAndCanBeReplaced(t *testing.T) {
 			if detail := p.Item("Code", 0).Detail; !drift.Drifted() || !strings.Contains(detail, "--allow-replace Code=delete-first") {
 				t.Errorf("drifted: %t; the plan says: %s", drift.Drifted(), detail)
 			}
-			replace := plan.Approval{ID: "Code", Grants: []plan.Grant{plan.GrantReplace, plan.GrantDeleteFirst}}
+			replace := plan.ApprovedItem{ID: "Code", Approvals: []plan.Approval{plan.ApprovalReplace, plan.ApprovalDeleteFirst}}
 			wantDone(t, w.run(deploy.Request{Plan: p, Graph: g, Approvals: append(approveAll(p), replace)}))
 			w.wantNoop(text)
 		})

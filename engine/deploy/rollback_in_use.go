@@ -37,7 +37,7 @@ func (r *Request) willRun() func(*plan.Item) bool {
 		approved[record.Ref{ID: a.ID, Gen: a.Gen}] = true
 	}
 	letsOthersRun := func(it *plan.Item) bool { return approved[it.Ref()] || (!it.Removal && r.skips.inPlace[it.ID]) }
-	held := r.Plan.HeldBack(letsOthersRun)
+	held := r.Plan.Waiting(letsOthersRun)
 	return func(it *plan.Item) bool { return approved[it.Ref()] && held[it] == "" }
 }
 
@@ -78,5 +78,5 @@ func (d *deployment) awaitedByPermission(it *plan.Item) string {
 // skip removes a step's approval from a request, and stores the reason.
 func (r *Request) skip(it *plan.Item, why words.Message) {
 	r.skips.why[it.Ref()] = why
-	r.Approvals = slices.DeleteFunc(r.Approvals, func(a plan.Approval) bool { return a.ID == it.ID && a.Gen == it.Gen })
+	r.Approvals = slices.DeleteFunc(r.Approvals, func(a plan.ApprovedItem) bool { return a.ID == it.ID && a.Gen == it.Gen })
 }

@@ -39,7 +39,7 @@ func (d *deployment) findUsedByLogs(ctx context.Context) error {
 
 func (d *deployment) isLogGroup(r *record.Record) bool {
 	provider, isKnown := d.env.Cloud.Provider(r.Type)
-	return isKnown && provider.Schema().HoldsLogs
+	return isKnown && provider.Schema().ContainsLogs
 }
 
 // firstWithARNOf returns the first of the records whose params contain an ARN of used, or nil.

@@ -115,7 +115,7 @@ func readFailedRun(ctx context.Context, st record.Store, planned, back *plan.Pla
 func (f *failedRun) addLeftByTarget(journal []record.Step, runs []record.Run) {
 	ids := record.PartlyUndone(runs, f.back.Basis.AsOf)
 	partlyUndone := map[string]*record.Run{}
-	for _, run := range lists.Where(runs, func(e *record.Run) bool { return slices.Contains(ids, e.ID) }) {
+	for _, run := range lists.Where(runs, func(run *record.Run) bool { return slices.Contains(ids, run.ID) }) {
 		partlyUndone[run.ID] = run
 	}
 	isLeft := map[string]bool{}
@@ -228,16 +228,16 @@ func (f *failedRun) skips() skips {
 		}
 		s.why[it.Ref()] = why
 		keepsObject := it.Action == action.Update && it.Restores == 0 && f.presentID(it) == it.ID
-		if keepsObject && !f.holdsGroup(it) {
+		if keepsObject && !f.stopsGroup(it) {
 			s.inPlace[it.ID] = true
 		}
 	}
 	return s
 }
 
-// holdsGroup reports whether a skipped step must hold back the rest of its group. Like a blocked step, it does not keep an
+// stopsGroup reports whether a skipped step must hold back the rest of its group. Like a blocked step, it does not keep an
 // alias or a stage from returning.
-func (f *failedRun) holdsGroup(skipped *plan.Item) bool {
+func (f *failedRun) stopsGroup(skipped *plan.Item) bool {
 	isOtherEdit := func(it *plan.Item) bool {
 		return it.Group == skipped.Group && it != skipped && it.CanRun() && !it.Marks.Carries
 	}
@@ -264,5 +264,5 @@ func (f *failedRun) whySkipped(it *plan.Item) (why words.Message, skipped bool) 
 	case !madeByIt, f.changedEarlier[it.ID] && !alone: // What it replaced stays replaced.
 		return words.RollbackChangedEarlier.With(), true
 	}
-	return words.RollbackNotListed.With(), !f.listed[id] && slices.Contains(it.Needs, plan.GrantDelete)
+	return words.RollbackNotListed.With(), !f.listed[id] && slices.Contains(it.Needs, plan.ApprovalDelete)
 }

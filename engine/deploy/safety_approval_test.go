@@ -52,7 +52,7 @@ func TestARunTakesOnlyTheActionThatItsPlanShowed(t *testing.T) {
 	when("the plan has foreseen a replacement", goesOn, ifPlanned(action.Update, possiblyReplacing),
 		ifDecided(action.Replace))
 	when("that object is gone", event.Stale, ifPlanned(action.Update, possiblyReplacing), ifDecided(action.Create))
-	when("a reclaim has foreseen one", goesOn, ifPlanned(action.Reclaim, needing(plan.GrantReplace)),
+	when("a reclaim has foreseen one", goesOn, ifPlanned(action.Reclaim, needing(plan.ApprovalReplace)),
 		ifDecided(action.Replace), ifActed)
 	when("a new dependency causes an update", goesOn, ifPlanned(action.Noop), ifDecided(action.Update),
 		ifDependencyReplaced)
@@ -104,12 +104,12 @@ func TestARunTakesOnlyTheActionThatItsPlanShowed(t *testing.T) {
 func TestAnApprovalOfAnotherLossAsksForANewPlanIfThatPlanWouldShowTheLoss(t *testing.T) {
 	losing := func(data string) itemOption {
 		return func(it *plan.Item) {
-			it.Needs = []plan.Grant{plan.GrantDataLoss}
+			it.Needs = []plan.Approval{plan.ApprovalDataLoss}
 			it.Lose(words.LosesByUpdate.With(data))
 		}
 	}
 	when := safetyRule(t, func(s *situation) event.Result { return s.permitEffect(&s.decided).result },
-		ifPlanned(action.Update, losing("old events")), ifGranted(plan.GrantDataLoss))
+		ifPlanned(action.Update, losing("old events")), ifGranted(plan.ApprovalDataLoss))
 	when("the loss is the planned one", goesOn, ifDecided(action.Update, losing("old events")))
 	when("a replacement loses other data", event.Stale, ifDecided(action.Replace, losing("backups")))
 	when("a refused update causes it", event.Blocked, ifDecided(action.Replace, losing("backups")), ifRefusedInPlace)
@@ -177,17 +177,17 @@ func TestARunWritesOnlyTheFieldsThatItsPlanShowed(t *testing.T) {
 
 // S25
 func TestAnApprovalCoversOnlyTheOrdinaryStepsAfterIt(t *testing.T) {
-	dropsRecord := ifDecided(action.Delete, sendingNothing, needing(plan.GrantChange))
-	when := safetyRule(t, permitResult, ifPlanned(action.Delete, needing(plan.GrantDelete)))
-	when("the delete is approved", goesOn, ifGranted(plan.GrantDelete), ifDecided(action.Delete, needing(plan.GrantDelete)))
-	when("only the record is left", goesOn, ifGranted(plan.GrantDelete), dropsRecord)
+	dropsRecord := ifDecided(action.Delete, sendingNothing, needing(plan.ApprovalChange))
+	when := safetyRule(t, permitResult, ifPlanned(action.Delete, needing(plan.ApprovalDelete)))
+	when("the delete is approved", goesOn, ifGranted(plan.ApprovalDelete), ifDecided(action.Delete, needing(plan.ApprovalDelete)))
+	when("only the record is left", goesOn, ifGranted(plan.ApprovalDelete), dropsRecord)
 	when("nothing is approved", event.Blocked, dropsRecord)
 	when("the task has begun", goesOn, dropsRecord, ifActed)
-	when("the object has become doubtful", event.Blocked, ifGranted(plan.GrantDelete),
-		ifDecided(action.Delete, needing(plan.GrantDelete, plan.GrantPresumed)))
+	when("the object has become doubtful", event.Blocked, ifGranted(plan.ApprovalDelete),
+		ifDecided(action.Delete, needing(plan.ApprovalDelete, plan.ApprovalPresumed)))
 
-	unguarded := needing(plan.GrantUnguarded)
-	when("an approval would pass an unshown guard", event.Stale, ifPlanned(action.Replace), ifGranted(plan.GrantUnguarded),
+	unguarded := needing(plan.ApprovalUnguarded)
+	when("an approval would pass an unshown guard", event.Stale, ifPlanned(action.Replace), ifGranted(plan.ApprovalUnguarded),
 		ifDecided(action.Replace, unguarded))
 }
 
@@ -208,7 +208,7 @@ func TestARecoveryDoesOnlyWhatNeedsNoPlan(t *testing.T) {
 	when("a new create would be sent", leavesIt, ifDecided(action.Create))
 	when("a create is completed", goesOn, ifDecided(action.Update, sizeEdited))
 	when("the update loses data", leavesIt, ifDecided(action.Update, func(it *plan.Item) { it.Loss = "old events" }))
-	when("the object may not be ours", leavesIt, ifDecided(action.Update, needing(plan.GrantPresumed)))
+	when("the object may not be ours", leavesIt, ifDecided(action.Update, needing(plan.ApprovalPresumed)))
 	when("a guard forbids the update", leavesIt, ifDecided(action.Update, sizeEdited), guarded)
 	when("the update may need a rollout", leavesIt, ifDecided(action.Update, sizeEdited), hasRollouts)
 	when("only the record changes", goesOn, ifDecided(action.Update), guarded, hasRollouts)
@@ -284,28 +284,28 @@ func TestAGuardAlsoStopsAStepThatNoPlanForesaw(t *testing.T) {
 	when("an object is deleted", event.Blocked, ifDecided(action.Delete))
 	when("only its record is dropped", goesOn, ifDecided(action.Delete, sendingNothing))
 	when("the guard was just removed", event.Blocked, lifted, ifRecorded("Orders"))
-	when("the user passes that guard", goesOn, lifted, ifRecorded("Orders"), ifGranted(plan.GrantUnguarded))
+	when("the user passes that guard", goesOn, lifted, ifRecorded("Orders"), ifGranted(plan.ApprovalUnguarded))
 }
 
 func TestAnItemStartsOnlyWithItsOwnApproval(t *testing.T) {
 	lifted := func(it *plan.Item) { it.Lifted = record.Guards{{Key: record.NeverUpdate, Value: "*"}} }
-	both := needing(plan.GrantChange, plan.GrantUnguarded)
+	both := needing(plan.ApprovalChange, plan.ApprovalUnguarded)
 	approval := func(gen int) premise {
 		return func(s *situation) {
-			s.request.Approvals = []plan.Approval{{ID: "Orders", Gen: gen, Grants: []plan.Grant{plan.GrantChange}}}
+			s.request.Approvals = []plan.ApprovedItem{{ID: "Orders", Gen: gen, Approvals: []plan.Approval{plan.ApprovalChange}}}
 		}
 	}
 	when := safetyRule(t, func(s *situation) event.Result { return s.deployment.whyNotStart(s.task).result })
 	when("it needs none", goesOn)
 	when("its generation is approved", goesOn, ifPlanned(action.Update, both), approval(2))
 	when("another generation is approved", event.Blocked, ifPlanned(action.Update, both), approval(1))
-	when("only a guard is passed", event.Blocked, ifPlanned(action.Update, both), ifGranted(plan.GrantUnguarded))
+	when("only a guard is passed", event.Blocked, ifPlanned(action.Update, both), ifGranted(plan.ApprovalUnguarded))
 	when("a removed guard is not passed", event.Blocked, ifPlanned(action.Update, both, lifted),
-		ifGranted(plan.GrantChange))
+		ifGranted(plan.ApprovalChange))
 	when("a removed guard is passed", goesOn, ifPlanned(action.Update, both, lifted),
-		ifGranted(plan.GrantChange, plan.GrantUnguarded))
+		ifGranted(plan.ApprovalChange, plan.ApprovalUnguarded))
 
-	deletes := ifPlanned(action.Delete, needing(plan.GrantDelete))
+	deletes := ifPlanned(action.Delete, needing(plan.ApprovalDelete))
 	when("a delete is not approved", event.Blocked, deletes, ifRecorded("Orders"))
 	when("an earlier run has deleted it", event.Unchanged, deletes)
 	user := ifRecorded("User", func(r *record.Record) { r.DependsOn = []record.Ref{{ID: "Orders", Gen: 2}} })
@@ -329,7 +329,7 @@ func TestAnItemStartsOnlyWithItsOwnApproval(t *testing.T) {
 
 func TestARunRefusesApprovalsAndTemplatesOfAnotherPlan(t *testing.T) {
 	approving := func(id string, gen int) premise {
-		return func(s *situation) { s.request.Approvals = []plan.Approval{{ID: id, Gen: gen}} }
+		return func(s *situation) { s.request.Approvals = []plan.ApprovedItem{{ID: id, Gen: gen}} }
 	}
 	refuses := safetyRule(t, func(s *situation) bool { return checkRequest(s.env, s.request) != nil },
 		func(s *situation) { s.request.Plan.StoreID = fakes.Store })

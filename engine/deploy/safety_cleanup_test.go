@@ -18,7 +18,7 @@ import (
 
 // S60
 func TestDeletesWaitForEveryChangeThatMayReplaceTheirObjects(t *testing.T) {
-	unapproved := needing(plan.GrantChange)
+	unapproved := needing(plan.ApprovalChange)
 	when := safetyRule(t, func(s *situation) bool { return s.deployment.deletesWaitFor() != "" },
 		ifAlsoPlanned("Old", action.Delete))
 	when("an update is done", false, ifEnded("Orders", event.Done))
@@ -53,7 +53,7 @@ func TestADeleteWaitsForTheOtherStacks(t *testing.T) {
 	leaves := safetyRule(t, func(s *situation) int { return len(s.deployment.leaving()) }, ifRecorded("Orders"))
 	leaves("an object is deleted", 1, ifPlanned(action.Delete))
 	leaves("an object is updated", 0)
-	leaves("the delete is not approved", 0, ifPlanned(action.Delete, needing(plan.GrantDelete)))
+	leaves("the delete is not approved", 0, ifPlanned(action.Delete, needing(plan.ApprovalDelete)))
 	leaves("the delete is blocked", 0, ifPlanned(action.Blocked, func(it *plan.Item) { it.Removal = true }))
 	leaves("the resource moves", 0, ifPlanned(action.Retain, func(it *plan.Item) { it.MovesTo.ID = "Sales" }))
 }
@@ -64,21 +64,21 @@ func TestAReaderCountsAsSwitchingOnlyIfItsChangeWillRun(t *testing.T) {
 		reader := &state.Reader{Ref: s.planned.Ref()}
 		_, willRun := s.deployment.changeOfReader(state.Use{By: s.stack, Reader: reader})
 		return willRun
-	}, ifAlsoPlanned("Group", action.Create, needing(plan.GrantChange)))
+	}, ifAlsoPlanned("Group", action.Create, needing(plan.ApprovalChange)))
 	when("its update is approved", true)
-	when("it is not approved", false, ifPlanned(action.Update, needing(plan.GrantChange)))
+	when("it is not approved", false, ifPlanned(action.Update, needing(plan.ApprovalChange)))
 	when("it is blocked", false, ifPlanned(action.Blocked))
 	when("it waits for a create that is not approved", false, ifPlanned(action.Update, runningAfter("Group")))
 }
 
 // S93. The user lets go of Orders, which has data and uses Key.
 func TestDataIsLetGoOnlyAfterWhatStaysWithIt(t *testing.T) {
-	named := needing(plan.GrantLetGo)
+	named := needing(plan.ApprovalLetGo)
 	serving := func(id string) itemOption { return func(it *plan.Item) { it.Serves = id } }
 	isUsed := func(it *plan.Item) { it.DependsOn = []string{"Orders"} } // A removal lists its dependents.
 	withoutData := ifType(ordersType, func(s *resource.Schema) { s.DataBearing = false })
 	when := safetyRule(t, func(s *situation) event.Result { return s.deployment.ownObstacle(s.task).result },
-		ifPlanned(action.Retain, named), ifGranted(plan.GrantLetGo), ifRecorded("Orders"), ifRecorded("Key"),
+		ifPlanned(action.Retain, named), ifGranted(plan.ApprovalLetGo), ifRecorded("Orders"), ifRecorded("Key"),
 		ifType(ordersType, func(s *resource.Schema) { s.DataBearing = true }))
 	sharedKey := ifAlsoPlanned("Key", action.Retain, isUsed, serving("Sales"))
 	when("the key stays with it", event.Skipped, ifAlsoPlanned("Key", action.Retain, serving("Orders")))
@@ -113,7 +113,7 @@ func TestAReplacementDeletesOnlyTheObjectThatItsPlanNamed(t *testing.T) {
 	when := safetyRule(t, func(s *situation) bool { return s.deployment.replacedBy(s.planned) != nil },
 		ifRecorded("Orders", asReplaced), ifRecorded("Orders"))
 	when("an earlier run of the plan has replaced it", true, ifPlanned(action.Replace, old("orders")))
-	when("the replacement is not approved", false, ifPlanned(action.Replace, old("orders"), needing(plan.GrantReplace)))
+	when("the replacement is not approved", false, ifPlanned(action.Replace, old("orders"), needing(plan.ApprovalReplace)))
 	when("the replacement is blocked", false, ifPlanned(action.Blocked, old("orders")))
 	when("the plan names another object", false, ifPlanned(action.Replace, old("other")))
 	when("the object has its own item", false, ifPlanned(action.Replace, old("orders")),
@@ -257,7 +257,7 @@ func TestOnlyAFailedReleaseRollsItselfBack(t *testing.T) {
 
 	when = safetyRule(t, after(event.Blocked), onFailure, created)
 	when("the run has blocked an approved change", true)
-	when("the change was not approved", false, ifPlanned(action.Update, needing(plan.GrantChange)))
+	when("the change was not approved", false, ifPlanned(action.Update, needing(plan.ApprovalChange)))
 	when("the plan has blocked it", false, ifPlanned(action.Blocked))
 	when("the run has blocked a delete", false, ifPlanned(action.Delete))
 	safetyRule(t, after(event.Done), onFailure, created)("nothing has failed", false)
@@ -326,7 +326,7 @@ func TestAnAutomaticRollbackUndoesOnlyTheFailedRun(t *testing.T) {
 	when("an earlier run has", false, madeBy("run-0"))
 	when("the object was taken over", false, ifRecorded("Orders", func(r *record.Record) { r.Origin = record.ByAdopt }))
 	when("its record is gone", false)
-	when("the run's plan showed no new object", false, madeBy("run-1"), ifPlanned(action.Delete, needing(plan.GrantDelete)))
+	when("the run's plan showed no new object", false, madeBy("run-1"), ifPlanned(action.Delete, needing(plan.ApprovalDelete)))
 
 	afterEarlierChange := deletes("Orders")
 	afterEarlierChange("the object has replaced nothing", true, madeBy("run-1"))

@@ -107,9 +107,9 @@ func TestAlreadyExistsBlamesTheOldObjectOnlyIfNoOtherIsFound(t *testing.T) {
 		subject := s.creatingOrders(verdict.Sent)
 		end := s.settleExists(s.ctx, subject, subject.Record, refusedAs(resource.AlreadyExists))
 		switch {
-		case strings.Contains(end.reason(), plan.ApprovalLine(plan.GrantDeleteFirst, "Orders", "")):
+		case strings.Contains(end.reason(), plan.ApprovalLine(plan.ApprovalDeleteFirst, "Orders", "")):
 			return "offers to delete first"
-		case strings.Contains(end.reason(), plan.ApprovalLine(plan.GrantAdopt, "Orders", "theirs")):
+		case strings.Contains(end.reason(), plan.ApprovalLine(plan.ApprovalAdopt, "Orders", "theirs")):
 			return "offers a take-over"
 		}
 		return string(end.result)

@@ -23,10 +23,10 @@ func (s *situation) stepOfOrders() *customStep {
 func TestAnUnapprovedDeleteBlocksACustomResourceThatWasNotReplaced(t *testing.T) {
 	when := safetyRule(t, func(s *situation) event.Result { return s.stepOfOrders().approved(s.ctx, &s.decided).result },
 		ifRecorded("Orders", handledByFunction), ifPlanned(action.Delete),
-		ifDecided(action.Delete, needing(plan.GrantDelete)))
+		ifDecided(action.Delete, needing(plan.ApprovalDelete)))
 	when("the handler has set its ID", event.Blocked)
 	when("it has the default ID", event.Blocked, func(s *situation) { s.stored[0].Custom.DefaultID = true })
-	when("the delete is approved", goesOn, ifGranted(plan.GrantDelete), ifPlanned(action.Delete, needing(plan.GrantDelete)))
+	when("the delete is approved", goesOn, ifGranted(plan.ApprovalDelete), ifPlanned(action.Delete, needing(plan.ApprovalDelete)))
 }
 
 // S63

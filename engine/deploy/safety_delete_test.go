@@ -216,10 +216,10 @@ func TestALeftoverGenerationNeedsItsOwnApproval(t *testing.T) {
 	}
 	g := w.graph(strings.Replace(pathed(stack(role, two)), "Path: /orders/", "Path: /again/", 1))
 	p := w.plan(g)
-	var grants []plan.Approval
+	var grants []plan.ApprovedItem
 	for _, it := range p.Items {
 		if !it.Removal && it.CanRun() {
-			grants = append(grants, plan.Approval{ID: it.ID, Gen: it.Gen, Grants: it.Needs})
+			grants = append(grants, plan.ApprovedItem{ID: it.ID, Gen: it.Gen, Approvals: it.Needs})
 		}
 	}
 	before := len(w.sim.Log())
@@ -535,7 +535,7 @@ func TestAPlanSaysHowToReuseARetainedObject(t *testing.T) {
 	// Whoever gives the newer table up instead is offered the older one too.
 	w.forget(deploy.ForgetRequest{ID: "Table", Gen: 2, Rev: w.records()["Table"].Rev})
 	if it := w.plan(w.graph(before)).Item("Table", 0); it.Action != action.Reclaim || it.Physical != "orders" ||
-		!slices.Equal(it.Needs, []plan.Grant{plan.GrantReclaim}) {
+		!slices.Equal(it.Needs, []plan.Approval{plan.ApprovalReclaim}) {
 		t.Errorf("then %s %s, which needs %v", it.Action, it.Physical, it.Needs)
 	}
 	if o := w.deploy(before); o.Exit != 0 || len(w.sim.State().Tables) != 2 || w.executed("CreateTable") != 2 {

@@ -82,10 +82,10 @@ func TestOnlyAnApprovedItemCancelsARunningCreate(t *testing.T) {
 		return s.mayCancelCreate(&decide.Subject{Record: s.record(), Provider: s.provider}, &s.decided)
 	}, ifRecorded("Orders", func(r *record.Record) { r.Running = "r-1" }),
 		ifType(ordersType, func(s *resource.Schema) { s.Deployments = &resource.Deployments{} }),
-		ifPlanned(action.Delete), ifDecided(action.Delete, needing(plan.GrantDelete)))
-	when("the delete is approved", true, ifGranted(plan.GrantDelete))
+		ifPlanned(action.Delete), ifDecided(action.Delete, needing(plan.ApprovalDelete)))
+	when("the delete is approved", true, ifGranted(plan.ApprovalDelete))
 	when("it is not approved", false)
-	when("the plan showed it as blocked", false, ifGranted(plan.GrantDelete), ifPlanned(action.Blocked))
+	when("the plan showed it as blocked", false, ifGranted(plan.ApprovalDelete), ifPlanned(action.Blocked))
 }
 
 // S88

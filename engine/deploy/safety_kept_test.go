@@ -40,10 +40,10 @@ func TestARevokePrecedesOnlyADeleteThatIsCertainToStart(t *testing.T) {
 	deleted := ifAlsoPlanned("Worker", action.Delete)
 	ofDelete := func(s *situation) *plan.Item { return s.deployment.remover(worker) }
 	when("the delete is approved", "", deleted)
-	when("it is not", "Worker", ifAlsoPlanned("Worker", action.Delete, needing(plan.GrantDelete)))
+	when("it is not", "Worker", ifAlsoPlanned("Worker", action.Delete, needing(plan.ApprovalDelete)))
 	when("it is blocked", "Worker", ifAlsoPlanned("Worker", action.Blocked, func(it *plan.Item) { it.Removal = true }))
 	when("--only leaves it out", "Worker", deleted, func(s *situation) { s.request.Selected = []string{"Orders"} })
-	when("it is held back", "Worker", deleted, ifSoFar(func(s *situation) { s.deployment.held = map[*plan.Item]string{ofDelete(s): "Api"} }))
+	when("it is held back", "Worker", deleted, ifSoFar(func(s *situation) { s.deployment.waiting = map[*plan.Item]string{ofDelete(s): "Api"} }))
 	when("it would strip an object in use", "Worker", deleted,
 		ifSoFar(func(s *situation) { s.deployment.stripping = map[*plan.Item]string{ofDelete(s): "Api"} }))
 	when("a create is unfinished", "Worker", deleted, ifSoFar(func(s *situation) { s.deployment.unfinished = "Api" }))
@@ -81,7 +81,7 @@ func TestARunThatLeavesAGrantSaysHowFarItGot(t *testing.T) {
 		d := s.deployment
 		d.sendRevokesBeforeDeletes(s.ctx)
 		return ending{d.items[0].Result, len(d.items[0].Caveats), d.keepsOldState["Orders"]}
-	}, ifRecorded("Worker"), ifAlsoPlanned("Worker", action.Delete, needing(plan.GrantDelete)), ifWaiting("Orders", "Worker"))
+	}, ifRecorded("Worker"), ifAlsoPlanned("Worker", action.Delete, needing(plan.ApprovalDelete)), ifWaiting("Orders", "Worker"))
 	wroteBoth := ifSoFar(func(s *situation) { s.acted = true })
 	when("it has written both grants", ending{event.Done, 1, false}, wroteBoth)
 	when("it had nothing to write", ending{event.Done, 1, true})

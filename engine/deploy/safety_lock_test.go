@@ -73,7 +73,7 @@ func TestReclaimThenReplaceAreTwoApprovals(t *testing.T) {
 		t.Fatalf("exit %d %+v", o.Exit, o.Items)
 	}
 	p := w.plan(w.graph(pathed(stack(role))))
-	if it := p.Item("Role", 0); it.Action != action.Replace || it.Needs[0] != plan.GrantReplace {
+	if it := p.Item("Role", 0); it.Action != action.Replace || it.Needs[0] != plan.ApprovalReplace {
 		t.Errorf("planned %s %v", it.Action, it.Needs)
 	}
 	for _, sent := range w.changing(before) {

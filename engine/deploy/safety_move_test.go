@@ -193,7 +193,7 @@ func TestARunMovesOnlyTheResourcesWhoseItemsStart(t *testing.T) {
 	when := safetyRule(t, func(s *situation) bool {
 		s.request.Plan.Moves = []record.Move{moveOf("orders:Sales", "orders:Orders")}
 		return len(invariant.Must(neededMoves(s.ctx, s.env, &s.request))) > 0
-	}, ifStoreIsCanned, ifAlsoPlanned("Group", action.Create, needing(plan.GrantChange)))
+	}, ifStoreIsCanned, ifAlsoPlanned("Group", action.Create, needing(plan.ApprovalChange)))
 	waits := ifPlanned(action.Update, runningAfter("Group"))
 	when("the item is approved", true)
 	when("it waits for one that is not", false, waits)
@@ -224,8 +224,8 @@ func TestAMoveOutOfAGuardedStackNeedsItsOwnApproval(t *testing.T) {
 		return ifEarlierRuns(record.Run{Verb: record.VerbDeploy, Basis: record.Basis{Guards: guards}})
 	}
 	lifted := func(it *plan.Item) { it.Lifted = record.Guards{everything} }
-	asks := needing(plan.GrantUnguarded)
-	approved := ifGranted(plan.GrantUnguarded)
+	asks := needing(plan.ApprovalUnguarded)
+	approved := ifGranted(plan.ApprovalUnguarded)
 	when := safetyRule(t, func(s *situation) string {
 		switch err := checkGuardsOfMoves(s.canned(), &s.request, []record.Move{moveOf("legacy:Sales", "orders:Orders")}); {
 		case err == nil:

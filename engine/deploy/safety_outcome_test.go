@@ -21,8 +21,8 @@ type summaryStore struct {
 	summary *record.Run
 }
 
-func (s summaryStore) Release(_ context.Context, _ record.Fence, e record.Run) error {
-	*s.summary = e
+func (s summaryStore) Release(_ context.Context, _ record.Fence, run record.Run) error {
+	*s.summary = run
 	return nil
 }
 
@@ -35,8 +35,8 @@ type summaryTx struct {
 	summary *record.Run
 }
 
-func (tx summaryTx) PutRun(e record.Run) error {
-	*tx.summary = e
+func (tx summaryTx) PutRun(run record.Run) error {
+	*tx.summary = run
 	return nil
 }
 
@@ -52,17 +52,17 @@ func (s *situation) summaryAfter(items ...ItemResult) (summary record.Run) {
 func TestTheHistorySaysHowFarADeployGot(t *testing.T) {
 	after := func(items ...ItemResult) func(string, string, ...premise) {
 		return safetyRule(t, func(s *situation) string {
-			e := s.summaryAfter(items...)
-			marks := []string{fmt.Sprint("exit ", e.Exit)}
+			run := s.summaryAfter(items...)
+			marks := []string{fmt.Sprint("exit ", run.Exit)}
 			mark := func(isSet bool, name string) {
 				if isSet {
 					marks = append(marks, name)
 				}
 			}
-			mark(e.CleanUpLeft, "clean-up left")
-			mark(e.DeletesBlocked, "deletes blocked")
-			mark(e.OutputsFailed, "outputs failed")
-			mark(e.Refused, "refused")
+			mark(run.CleanUpLeft, "clean-up left")
+			mark(run.DeletesBlocked, "deletes blocked")
+			mark(run.OutputsFailed, "outputs failed")
+			mark(run.Refused, "refused")
 			return strings.Join(marks, ", ")
 		}, ifLive)
 	}

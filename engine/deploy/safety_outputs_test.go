@@ -38,7 +38,7 @@ func TestAnOutputIsWithdrawnBeforeTheRunInvalidatesIt(t *testing.T) {
 	export("its object is replaced", true, becomes("Arn", "shop", pending), replaced)
 	export("an earlier run has replaced it", false, becomes("Arn", "shop", pending), ifPlanned(action.Replace))
 	export("the replacement is not approved", false, becomes("Arn", "shop", pending),
-		ifPlanned(action.Replace, next, needing(plan.GrantReplace)))
+		ifPlanned(action.Replace, next, needing(plan.ApprovalReplace)))
 	export("the stack is destroyed", true, ifVerb(plan.VerbDestroy))
 	export("only another resource is destroyed", false, ifVerb(plan.VerbDestroy),
 		func(s *situation) { s.request.Selected = []string{"Orders"} })
@@ -133,10 +133,10 @@ func TestAPlanWithoutChangesRunsOnlyToStoreSomethingNew(t *testing.T) {
 				Basis: s.request.Plan.Basis}}
 		})
 	rollback("the same rollback has succeeded", false)
-	rollback("it has failed", true, lastRun(func(e *record.Run) { e.Exit = ExitError }))
-	rollback("it had another target", true, lastRun(func(e *record.Run) { e.Basis.AsOf = "run-9" }))
-	rollback("a deploy has returned to the target", true, lastRun(func(e *record.Run) {
-		e.Verb = record.VerbDeploy
-		e.Of = ""
+	rollback("it has failed", true, lastRun(func(run *record.Run) { run.Exit = ExitError }))
+	rollback("it had another target", true, lastRun(func(run *record.Run) { run.Basis.AsOf = "run-9" }))
+	rollback("a deploy has returned to the target", true, lastRun(func(run *record.Run) {
+		run.Verb = record.VerbDeploy
+		run.Of = ""
 	}))
 }

@@ -88,16 +88,16 @@ func TestAnAutomaticRollbackSkipsWhatDependsOnAnEarlierChange(t *testing.T) {
 
 // S24
 func TestASkippedStepOfARollbackLosesOnlyItsOwnApproval(t *testing.T) {
-	kept := []plan.Approval{{ID: "Orders", Gen: 1}, {ID: "Logs", Gen: 2}}
-	r := Request{Approvals: append([]plan.Approval{{ID: "Orders", Gen: 2}}, kept...),
+	kept := []plan.ApprovedItem{{ID: "Orders", Gen: 1}, {ID: "Logs", Gen: 2}}
+	r := Request{Approvals: append([]plan.ApprovedItem{{ID: "Orders", Gen: 2}}, kept...),
 		skips: skips{why: map[record.Ref]words.Message{}}}
 	r.skip(new(itemOf("Orders", action.Delete)), words.RollbackStaysWith.With("Group"))
-	if !slices.EqualFunc(r.Approvals, kept, func(a, b plan.Approval) bool { return a.ID == b.ID && a.Gen == b.Gen }) {
+	if !slices.EqualFunc(r.Approvals, kept, func(a, b plan.ApprovedItem) bool { return a.ID == b.ID && a.Gen == b.Gen }) {
 		t.Errorf("got %v, want %v", r.Approvals, kept)
 	}
 
 	runs := safetyRule(t, func(s *situation) bool {
-		s.request.Approvals = []plan.Approval{{ID: "Orders", Gen: 2}}
+		s.request.Approvals = []plan.ApprovedItem{{ID: "Orders", Gen: 2}}
 		return s.request.willRun()(s.planned)
 	}, ifAlsoPlanned("Group", action.Update))
 	runs("it is independent of the skipped step", true)

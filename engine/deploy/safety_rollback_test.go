@@ -258,11 +258,11 @@ func TestARollbackRemovesNothingAdoptedOrMerelyPresumed(t *testing.T) {
 	if r := w.records(); r["File"].Origin != record.Presumed || r["Logs"].Origin != record.ByAdopt {
 		t.Fatalf("%+v", o.Items)
 	}
-	all := []plan.Grant{plan.GrantChange, plan.GrantDelete, plan.GrantDataLoss}
+	all := []plan.Approval{plan.ApprovalChange, plan.ApprovalDelete, plan.ApprovalDataLoss}
 	back := w.planRollback(o.RunID)
 	r := deploy.Request{Plan: back}
 	for _, it := range back.Items {
-		r.Approvals = append(r.Approvals, plan.Approval{ID: it.ID, Gen: it.Gen, Grants: all})
+		r.Approvals = append(r.Approvals, plan.ApprovedItem{ID: it.ID, Gen: it.Gen, Approvals: all})
 	}
 	if o := w.run(r); o.Exit != deploy.ExitBlocked || result(o, "File") != event.Blocked ||
 		result(o, "Api") != event.Done || result(o, "Logs") != "" {
@@ -298,7 +298,7 @@ func TestARollbackNeedsApprovalForDataLoss(t *testing.T) {
 	p := w.planRollback(o.RunID)
 	r := deploy.Request{Plan: p}
 	for _, it := range p.Items {
-		r.Approvals = append(r.Approvals, plan.Approval{ID: it.ID, Gen: it.Gen, Grants: []plan.Grant{plan.GrantChange, plan.GrantDelete}})
+		r.Approvals = append(r.Approvals, plan.ApprovedItem{ID: it.ID, Gen: it.Gen, Approvals: []plan.Approval{plan.ApprovalChange, plan.ApprovalDelete}})
 	}
 	if o := w.run(r); o.Exit != deploy.ExitBlocked || !strings.Contains(reason(o, "Logs"), "--allow-data-loss Logs") {
 		t.Errorf("exit %d %+v", o.Exit, o.Items)
@@ -357,9 +357,9 @@ func TestARollbackResumesAfterACrashAnywhere(t *testing.T) {
 			}
 		})
 		runID := ""
-		for _, e := range w.runs() {
-			if e.Verb == "deploy" {
-				runID = e.ID
+		for _, run := range w.runs() {
+			if run.Verb == "deploy" {
+				runID = run.ID
 			}
 		}
 		e, m := w.env(), &mortal{left: n}

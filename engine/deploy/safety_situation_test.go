@@ -246,7 +246,9 @@ func ifAlsoPlanned(id string, kind action.Kind, options ...itemOption) premise {
 	return func(s *situation) { s.items = append(s.items, itemOf(id, kind, options...)) }
 }
 
-func needing(grants ...plan.Grant) itemOption { return func(it *plan.Item) { it.Needs = grants } }
+func needing(approvals ...plan.Approval) itemOption {
+	return func(it *plan.Item) { it.Needs = approvals }
+}
 
 func runningAfter(id string) itemOption { return func(it *plan.Item) { it.DependsOn = []string{id} } }
 
@@ -258,8 +260,8 @@ func sendingNothing(it *plan.Item) { it.Calls = nil }
 
 func possiblyReplacing(it *plan.Item) { it.MaybeReplace = []value.Path{"Size"} }
 
-func ifGranted(grants ...plan.Grant) premise {
-	return func(s *situation) { s.request.Approvals = []plan.Approval{{ID: "Orders", Grants: grants}} }
+func ifGranted(approvals ...plan.Approval) premise {
+	return func(s *situation) { s.request.Approvals = []plan.ApprovedItem{{ID: "Orders", Approvals: approvals}} }
 }
 
 type recordOption = func(*record.Record)

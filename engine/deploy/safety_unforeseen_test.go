@@ -114,7 +114,7 @@ func TestAnObjectInTheWayIsDeletedOnlyIfTheChangeCanFollow(t *testing.T) {
 		*s.planned = decide.Decide(invariant.Must(s.observe(s.ctx)))
 		s.round(s.ctx, 1)
 		return s.deployment.wentFirst(old)
-	}, ifStoreIsCanned, ifGranted(plan.GrantChange), named, ifPlanned(action.Create, deletesFirst),
+	}, ifStoreIsCanned, ifGranted(plan.ApprovalChange), named, ifPlanned(action.Create, deletesFirst),
 		ifRecorded("Old"), ifAlsoPlanned("Old", action.Delete))
 	when("the name is still free", true, ifReads(missing))
 	when("the name cannot be read", false, ifReads(missing, reading{fails: resource.AccessDenied}))
@@ -192,7 +192,7 @@ func TestARunActsOnWhatItLearnsAfterThePlan(t *testing.T) {
 
 	starts := safetyRule(t, func(s *situation) event.Result { return s.deployment.ownObstacle(s.task).result },
 		ifAlsoPlanned("Group", action.Update), ifSoFar(func(s *situation) {
-			s.deployment.held = map[*plan.Item]string{s.planned: "Group"}
+			s.deployment.waiting = map[*plan.Item]string{s.planned: "Group"}
 		}))
 	starts("the item that holds it back was not approved", event.Skipped, ifEnded("Group", event.Blocked))
 	starts("that item has needed no approval after all", goesOn, ifEnded("Group", event.Done))
@@ -286,5 +286,5 @@ func TestASkippedResourceNamesWhatItWaitsFor(t *testing.T) {
 	when := safetyRule(t, func(s *situation) string { return s.deployment.withOwnRow("Version", s.planned) })
 	when("that resource has a row", "Version", ifAlsoPlanned("Version", action.Create))
 	when("it is shown under a function's edit", "Api",
-		ifAlsoPlanned("Version", action.Create, needing(plan.GrantChange), func(it *plan.Item) { it.Marks.ShownUnder = "Api" }))
+		ifAlsoPlanned("Version", action.Create, needing(plan.ApprovalChange), func(it *plan.Item) { it.Marks.ShownUnder = "Api" }))
 }

@@ -201,13 +201,13 @@ func (t *task) leaveToSharers(ctx context.Context, s *decide.Subject) ending {
 	return ends(event.Done, why)
 }
 
-// holdMembersForSuccessors returns an update item that does not remove the members which other items of the plan
+// keepMembersForSuccessors returns an update item that does not remove the members which other items of the plan
 // declare.
-func (t *task) holdMembersForSuccessors(s *decide.Subject, it *plan.Item) *plan.Item {
+func (t *task) keepMembersForSuccessors(s *decide.Subject, it *plan.Item) *plan.Item {
 	if t.deployment == nil {
 		return it
 	}
-	holds := s.HoldForSuccessors(t.deployment.itemsOfCommand(s))
+	holds := s.KeepForSuccessors(t.deployment.itemsOfCommand(s))
 	t.postponeRevokes(s)
 	if !holds && len(t.awaitedRules) == 0 {
 		return it

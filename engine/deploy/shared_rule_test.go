@@ -301,7 +301,7 @@ func TestAStrangersEqualRuleNeedsATakeOver(t *testing.T) {
 	w.strangerAuthorizes("22")
 	text := stack(firewall(), standalone("One", "Ingress", sshRule), standalone("Two", "Ingress", sshRule))
 	blocked := w.plan(w.graph(text)).Item("One", 0)
-	if blocked.Reason != verdict.Foreign || !strings.Contains(blocked.Detail, plan.ApprovalLine(plan.GrantAdopt, "One", blocked.Physical)) {
+	if blocked.Reason != verdict.Foreign || !strings.Contains(blocked.Detail, plan.ApprovalLine(plan.ApprovalAdopt, "One", blocked.Physical)) {
 		t.Fatalf("planned %s %s: %s", blocked.Action, blocked.Reason, blocked.Detail)
 	}
 	adopt := map[string]string{"One": blocked.Physical, "Two": blocked.Physical}

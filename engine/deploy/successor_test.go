@@ -56,7 +56,7 @@ func TestAnUnrecordedSuccessorIsNotCreatedTwice(t *testing.T) {
 			there := c.there(w)
 			g := w.graph(stack(c.after))
 			p := w.plan(g)
-			if it := p.Item(c.id, 0); it.Action != action.Reclaim || !slices.Contains(it.Needs, plan.GrantReclaim) || it.Physical != there[0] {
+			if it := p.Item(c.id, 0); it.Action != action.Reclaim || !slices.Contains(it.Needs, plan.ApprovalReclaim) || it.Physical != there[0] {
 				t.Fatalf("planned %s of %s, which needs %v: %s", it.Action, it.Physical, it.Needs, it.Detail)
 			}
 			if o := w.run(deploy.Request{Plan: p, Graph: g, Approvals: yes(p)}); o.Exit != deploy.ExitBlocked || len(c.there(w)) != 1 {

@@ -441,11 +441,11 @@ var unstable = &resource.Error{Kind: resource.Uncertain, Code: "NotStabilized", 
 // With nothing left to send, the user accepts the resource or approves its replacement (S88).
 func TestAHalfCreatedObjectIsFinishedOrRecreated(t *testing.T) {
 	for why, c := range map[string]struct {
-		grants []plan.Grant
-		id     string
+		approvals []plan.Approval
+		id        string
 	}{
-		"it is accepted":           {[]plan.Grant{plan.GrantReclaim}, "t-1"},
-		"it is made again instead": {[]plan.Grant{plan.GrantReplace, plan.GrantDeleteFirst}, "t-2"},
+		"it is accepted":           {[]plan.Approval{plan.ApprovalReclaim}, "t-1"},
+		"it is made again instead": {[]plan.Approval{plan.ApprovalReplace, plan.ApprovalDeleteFirst}, "t-2"},
 	} {
 		t.Run(why, func(t *testing.T) {
 			w, o := withOffice(t)
@@ -459,7 +459,7 @@ func TestAHalfCreatedObjectIsFinishedOrRecreated(t *testing.T) {
 				t.Fatalf("the next plan: %s %q %s", it.Action, it.Incomplete, it.Detail)
 			}
 			approved := approveAll(p)
-			approved[0].Grants = append(approved[0].Grants, c.grants...)
+			approved[0].Approvals = append(approved[0].Approvals, c.approvals...)
 			wantDone(t, w.run(deploy.Request{Plan: p, Graph: g, Approvals: approved}))
 			if r := w.records()["Ticket"]; len(o.tickets) != 1 || r.Physical != c.id || r.Incomplete != "" || r.Status != record.Created {
 				t.Errorf("%d tickets, the record says %s, %s, %q", len(o.tickets), r.Physical, r.Status, r.Incomplete)
@@ -499,14 +499,14 @@ func TestAnUpdateBecomesAReplacementOnlyWhereThatIsApproved(t *testing.T) {
 	s.Params = slices.Clone(s.Params)
 	s.Params[0].Mode = resource.MaybeMutable
 	for why, c := range map[string]struct {
-		grants []plan.Grant
-		want   event.Result
-		id     string
-		policy string
+		approvals []plan.Approval
+		want      event.Result
+		id        string
+		policy    string
 	}{
 		"not approved":  {nil, event.Blocked, "t-1", ""},
-		"approved":      {[]plan.Grant{plan.GrantReplace}, event.Done, "t-2", ""},
-		"kept in place": {[]plan.Grant{plan.GrantReplace}, event.Blocked, "t-1", "\n    UpdatePolicy: {EnableVersionUpgrade: true}"},
+		"approved":      {[]plan.Approval{plan.ApprovalReplace}, event.Done, "t-2", ""},
+		"kept in place": {[]plan.Approval{plan.ApprovalReplace}, event.Blocked, "t-1", "\n    UpdatePolicy: {EnableVersionUpgrade: true}"},
 	} {
 		t.Run(why, func(t *testing.T) {
 			w, o := withOffice(t)
@@ -516,7 +516,7 @@ func TestAnUpdateBecomesAReplacementOnlyWhereThatIsApproved(t *testing.T) {
 			g := w.bindTicket("second" + c.policy)
 			p := w.plan(g)
 			approved := approveAll(p)
-			approved[0].Grants = append(approved[0].Grants, c.grants...)
+			approved[0].Approvals = append(approved[0].Approvals, c.approvals...)
 			out := w.run(deploy.Request{Plan: p, Graph: g, Approvals: approved})
 			if got := result(out, "Ticket"); got != c.want || len(o.tickets) != 1 || w.records()["Ticket"].Physical != c.id {
 				t.Errorf("%s: %s; tickets %v", got, reason(out, "Ticket"), o.tickets)

@@ -122,7 +122,7 @@ func (w *world) to(e deploy.Env, text string) deploy.Outcome {
 	r.Approvals = approveAll(r.Plan)
 	for i, a := range r.Approvals { // approve possible replacements too
 		if it := r.Plan.Item(a.ID, a.Gen); len(it.MaybeReplace) > 0 {
-			r.Approvals[i].Grants = append(slices.Clone(a.Grants), plan.GrantReplace, plan.GrantDeleteFirst)
+			r.Approvals[i].Approvals = append(slices.Clone(a.Approvals), plan.ApprovalReplace, plan.ApprovalDeleteFirst)
 		}
 	}
 	o, err := deploy.Run(w.t.Context(), e, r)

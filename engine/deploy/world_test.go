@@ -226,11 +226,11 @@ func (w *world) plan(g *template.Graph) *plan.Plan {
 }
 
 // approveAll gives every item the grants it needs.
-func approveAll(p *plan.Plan) []plan.Approval {
-	var out []plan.Approval
+func approveAll(p *plan.Plan) []plan.ApprovedItem {
+	var out []plan.ApprovedItem
 	for _, it := range p.Items {
 		if it.CanRun() {
-			out = append(out, plan.Approval{ID: it.ID, Gen: it.Gen, Grants: it.Needs})
+			out = append(out, plan.ApprovedItem{ID: it.ID, Gen: it.Gen, Approvals: it.Needs})
 		}
 	}
 	return out
@@ -249,11 +249,11 @@ func (w *world) request(text string) deploy.Request {
 }
 
 // yes gives what --yes gives.
-func yes(p *plan.Plan) []plan.Approval {
-	var out []plan.Approval
+func yes(p *plan.Plan) []plan.ApprovedItem {
+	var out []plan.ApprovedItem
 	for _, it := range p.Items {
-		if slices.Equal(it.Needs, []plan.Grant{plan.GrantChange}) {
-			out = append(out, plan.Approval{ID: it.ID, Gen: it.Gen, Grants: it.Needs})
+		if slices.Equal(it.Needs, []plan.Approval{plan.ApprovalChange}) {
+			out = append(out, plan.ApprovedItem{ID: it.ID, Gen: it.Gen, Approvals: it.Needs})
 		}
 	}
 	return out

@@ -66,7 +66,7 @@ func (f *forecaster) overrule(r *row) {
 	case c.Action == "Modify" && r.Action != action.Create && !r.Removal:
 		f.modify(r, c)
 	case c.Action == "Import" && r.Action == action.Create:
-		r.Act(action.Adopt, plan.GrantChange, words.ChangeSetImports.With())
+		r.Act(action.Adopt, plan.ApprovalChange, words.ChangeSetImports.With())
 		return
 	case c.Action == "Add" && r.Action == action.Create, c.Action == "Remove" && r.Removal:
 	case c.Action == "Add" && f.reverts(r) && f.isGone(r.ID): // addDrift makes a create of it.
@@ -114,9 +114,9 @@ func (f *forecaster) modify(r *row, c cfn.Change) {
 	unsure := slices.Concat(r.Cause, r.MaybeReplace)
 	switch r.Action {
 	case action.Replace:
-		r.Act(action.Update, plan.GrantChange, words.ChangesSettings.With(words.Plural(len(r.edits), "property", "properties")))
+		r.Act(action.Update, plan.ApprovalChange, words.ChangesSettings.With(words.Plural(len(r.edits), "property", "properties")))
 	case action.Noop:
-		r.Act(action.Update, plan.GrantChange, words.ChangeSetLists.With(strings.Join(slices.Compact(slices.Clone(c.Scope)), ", ")))
+		r.Act(action.Update, plan.ApprovalChange, words.ChangeSetLists.With(strings.Join(slices.Compact(slices.Clone(c.Scope)), ", ")))
 	}
 	r.Cause = nil
 	r.Order = ""

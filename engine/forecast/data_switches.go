@@ -74,8 +74,8 @@ type dataStore struct {
 	isUsed       bool      // by its own stack's deployed or new template
 }
 
-// holdsSameAs is true of a table and a global table, for example.
-func (d dataStore) holdsSameAs(other dataStore) bool {
+// containsSameAs is true of a table and a global table, for example.
+func (d dataStore) containsSameAs(other dataStore) bool {
 	return state.Service(d.Type) == state.Service(other.Type) && d.schema.Data == other.schema.Data
 }
 
@@ -92,7 +92,7 @@ func without(all, some []setting) []setting {
 func (f *forecaster) dataStores(rows []*row) (own, earlier []dataStore) {
 	oldUsage, nextUsage := usageOf(f.old), usageOf(f.next)
 	isUser := func(s setting) bool { return !resource.IsCustom(s.userType) } // One that empties a bucket does not need its data.
-	for _, r := range lists.Filter(rows, (*row).holdsAppData) {
+	for _, r := range lists.Filter(rows, (*row).containsAppData) {
 		was, now := oldUsage.of(r.ID, r.Type), nextUsage.of(r.ID, r.Type)
 		isUsed := slices.ContainsFunc(slices.Concat(was, now), isUser)
 		own = append(own, dataStore{row: r, name: r.ID, lost: without(was, now), gained: without(now, was), isUsed: isUsed})
@@ -111,7 +111,7 @@ func (f *forecaster) dataStores(rows []*row) (own, earlier []dataStore) {
 
 // findSwitches finds the data that stays behind. It first follows the properties that switch, and then guesses among the rest.
 func (f *forecaster) findSwitches(rows []*row) {
-	if !slices.ContainsFunc(rows, (*row).holdsAppData) {
+	if !slices.ContainsFunc(rows, (*row).containsAppData) {
 		return
 	}
 	own, earlier := f.dataStores(lists.Filter(rows, func(r *row) bool { return !f.isGone(r.ID) }))
@@ -145,7 +145,7 @@ func (f *forecaster) findSwitches(rows []*row) {
 // successorsAmong returns the data stores to which the most settings switch from d. The count matters because one
 // policy may name several tables, while an environment variable names only one.
 func (d dataStore) successorsAmong(all []dataStore) []dataStore {
-	alike := lists.Filter(all, d.holdsSameAs)
+	alike := lists.Filter(all, d.containsSameAs)
 	most := 1
 	for _, next := range alike {
 		most = max(most, next.takenFrom(d))
@@ -181,7 +181,7 @@ func (d dataStore) mayBeReplacedBy(next dataStore) bool {
 	goesAndComes := d.Action == action.Retain && next.Action == action.Create
 	areUsed := d.isUsed && next.isUsed
 	seemRelated := areUsed || d.ID == next.ID
-	return goesAndComes && d.holdsSameAs(next) && seemRelated
+	return goesAndComes && d.containsSameAs(next) && seemRelated
 }
 
 func (r *row) startEmptyAs(successor string) {

@@ -182,7 +182,7 @@ func (f *forecaster) revert(r *row) {
 		r.Also(words.ForecastCreatedAgain.With())
 		f.findAccess([]*row{r})
 	case r.Action == action.Noop && slices.ContainsFunc(r.Outlook.Drift, isOverwritten):
-		r.Act(action.Update, plan.GrantChange, words.ForecastReverts.With())
+		r.Act(action.Update, plan.ApprovalChange, words.ForecastReverts.With())
 	}
 }
 

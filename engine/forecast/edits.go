@@ -250,7 +250,7 @@ func (f *forecaster) update(r *row, edits []edit) {
 	} else if len(r.edits) == 0 {
 		return
 	}
-	r.Act(action.Update, plan.GrantChange, words.ChangesSettings.With(words.Plural(len(r.edits), "property", "properties")))
+	r.Act(action.Update, plan.ApprovalChange, words.ChangesSettings.With(words.Plural(len(r.edits), "property", "properties")))
 	r.Desired = f.sealer.SealMap(f.paramsAfter(r))
 	if !slices.ContainsFunc(r.edits, func(e edit) bool { return e.own || e.reread }) {
 		for _, e := range r.edits {

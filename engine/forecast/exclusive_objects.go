@@ -51,7 +51,7 @@ func (f *forecaster) checkPlace(r *row, changing []*row) {
 		case other == r:
 			r.fail(words.FailsFixedValue.With(param))
 		default:
-			r.fail(words.FailsPlaceHeld.With(other.ID))
+			r.fail(words.FailsPlaceOccupied.With(other.ID))
 		}
 		return
 	}
@@ -87,7 +87,7 @@ func (r *row) deleteByKey(successor *row, key string) {
 	if key == "" || !r.deletesOld() {
 		return
 	}
-	r.Need(plan.GrantDataLoss)
+	r.Need(plan.ApprovalDataLoss)
 	r.Explain(append(r.Why.Without(words.ForecastGoneAlready, words.ForecastRenamedTo), words.ForecastDeletesNew.With(successor.ID, key))...)
 }
 

@@ -215,7 +215,7 @@ func (f *forecaster) whyNameIsTaken(r *row, occupant string) words.Message {
 		case other == r:
 			return words.FailsOwnName.With(r.uniqueName())
 		case other.Removal:
-			return words.FailsNameHeld.With(r.uniqueName(), id)
+			return words.FailsNameOccupied.With(r.uniqueName(), id)
 		default:
 			return words.FailsNameInUse.With(r.uniqueName(), id)
 		}

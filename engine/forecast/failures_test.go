@@ -53,10 +53,10 @@ func TestEachCauseOfAFailureIsForeseen(t *testing.T) {
 		words.FailsOnlyCase: {
 			resources(roleFor(ownAccount, `, "RoleName": "worker"`)), resources(roleFor(ownAccount, `, "RoleName": "Worker"`)), "Role", nil,
 		},
-		words.FailsKeyKind:   {resources(key("")), resources(key(`"MultiRegion": true`)), "Key", nil},
-		words.FailsNameInUse: {resources(logs("Logs", "/shop", 7)), resources(logs("Logs", "/new", 7), logs("Audit", "/shop", 7)), "Audit", nil},
-		words.FailsNameHeld:  {resources(logs("Logs", "/shop", 7)), resources(logs("Audit", "/shop", 7)), "Audit", nil},
-		words.FailsGoneNamed: {one, resources(jobs(`, "DelaySeconds": 1`)), "Jobs", deleteJobs},
+		words.FailsKeyKind:      {resources(key("")), resources(key(`"MultiRegion": true`)), "Key", nil},
+		words.FailsNameInUse:    {resources(logs("Logs", "/shop", 7)), resources(logs("Logs", "/new", 7), logs("Audit", "/shop", 7)), "Audit", nil},
+		words.FailsNameOccupied: {resources(logs("Logs", "/shop", 7)), resources(logs("Audit", "/shop", 7)), "Audit", nil},
+		words.FailsGoneNamed:    {one, resources(jobs(`, "DelaySeconds": 1`)), "Jobs", deleteJobs},
 		words.FailsGone: {resources(queue("Jobs", "")), resources(queue("Jobs", `"DelaySeconds": 1`)), "Jobs", func(w *world) {
 			w.do("DeleteQueue", "QueueUrl", w.forecast("").Item("Jobs", 0).Physical)
 		}},
@@ -371,7 +371,7 @@ func TestAPathsVariableCannotBeRenamedInOneUpdate(t *testing.T) {
 	}
 	inWorld(t, func(w *world) {
 		w.build(rest("Old", "{id}"))
-		w.says(w.forecast(rest("New", "{petId}")), "New", words.FailsPlaceHeld)
+		w.says(w.forecast(rest("New", "{petId}")), "New", words.FailsPlaceOccupied)
 		w.says(w.forecast(rest("Old", "{petId}")), "Old", words.FailsOverlap)
 		if w.forecast(rest("New", "pets")).Item("New", 0).Outlook.WouldFail() {
 			w.Error("a fixed part fails beside a variable")

@@ -228,7 +228,7 @@ func (f *forecaster) newRow(id string, next *template.Resource) *row {
 }
 
 func (f *forecaster) create(r *row) {
-	r.Act(action.Create, plan.GrantChange)
+	r.Act(action.Create, plan.ApprovalChange)
 	r.Desired = f.sealer.SealMap(f.paramsAfter(r))
 	f.foresee(r)
 	if name := r.fixedName(); name != "" {
@@ -243,10 +243,10 @@ func (f *forecaster) weighLeftovers(r *row) {
 	for _, left := range lists.Filter(f.LeftByTrial, func(left Leftover) bool { return left.ID == r.ID && left.Type == r.Type }) {
 		r.Also(words.ReviewBesideOrphan.With(r.ID, left.Physical))
 		switch {
-		case r.holdsAppData():
+		case r.containsAppData():
 			r.LeavesData = true
 			r.Lose(words.StartsEmpty.With(left.Physical, r.schema.Data))
-		case r.holdsData() || (r.schema != nil && r.schema.Address != ""):
+		case r.containsData() || (r.schema != nil && r.schema.Address != ""):
 			r.risksLoss = true
 		}
 	}
@@ -296,7 +296,7 @@ func (f *forecaster) removals() (rows []*row) {
 		r.Removal = true
 		r.DependsOn = nil
 		r.PolicyDelete = cmp.Or(f.inheritedPolicy(id), r.PolicyDelete)
-		r.Act(action.Delete, plan.GrantDelete)
+		r.Act(action.Delete, plan.ApprovalDelete)
 		f.overrule(r)
 		r.Superseded = f.isSuperseded(r)
 		if r.Action != action.Noop {

@@ -29,7 +29,7 @@ func (f *forecaster) addFate(r *row) {
 	f.dropIgnoredPolicies(r)
 	switch {
 	case r.Removal && state.Keeps(r.PolicyDelete):
-		r.Act(action.Retain, plan.GrantChange, words.ForecastRetained.With())
+		r.Act(action.Retain, plan.ApprovalChange, words.ForecastRetained.With())
 	case r.Removal:
 		f.noteDeleteLosses(r)
 		f.noteLatePolicy(r)
@@ -86,13 +86,13 @@ func (f *forecaster) noteLatePolicy(r *row) {
 
 // startEmpty notes that a replacement leaves the data in the old object.
 func (r *row) startEmpty() {
-	if r.holdsAppData() {
+	if r.containsAppData() {
 		r.LeavesData = true
 		r.Lose(words.StartsEmpty.With(r.Old, r.schema.Data))
 	}
 }
 
-func (r *row) holdsData() bool {
+func (r *row) containsData() bool {
 	return r.schema != nil && r.schema.DataBearing && !r.Superseded && !r.keepsData
 }
 
@@ -101,7 +101,9 @@ func (r *row) noteWhereDataIs(params value.Map) {
 	r.keepsData = r.schema != nil && !r.schema.DeleteLosesData(params)
 }
 
-func (r *row) holdsAppData() bool { return r.holdsData() && !r.schema.Auxiliary && !r.schema.Revision }
+func (r *row) containsAppData() bool {
+	return r.containsData() && !r.schema.Auxiliary && !r.schema.Revision
+}
 
 // noteDeleteLosses notes what the delete of a row's old resource destroys, or that the delete would fail.
 func (f *forecaster) noteDeleteLosses(r *row) {
@@ -120,9 +122,9 @@ func (f *forecaster) noteDeleteLosses(r *row) {
 		return
 	case resource.IsCustom(r.Type) && r.Removal && r.old != nil:
 		f.askHandlerForLoss(r)
-	case r.holdsData() && live != nil:
+	case r.containsData() && live != nil:
 		r.lose(decide.DataLoss(r.schema, live.Object))
-	case r.holdsData():
+	case r.containsData():
 		r.lose(decide.DataLoss(r.schema, nil))
 	case r.schema.Address != "":
 		r.Lose(words.LosesAddress.With(r.schema.Address))
@@ -135,7 +137,7 @@ func (f *forecaster) noteDeleteLosses(r *row) {
 
 // suggestReplacePolicy is for a template that guards data against a removal, and loses it to a replacement.
 func (f *forecaster) suggestReplacePolicy(r *row) {
-	losesData := r.Action == action.Replace && slices.Contains(r.Needs, plan.GrantDataLoss)
+	losesData := r.Action == action.Replace && slices.Contains(r.Needs, plan.ApprovalDataLoss)
 	if !losesData || r.next == nil || keepingRank(r.PolicyReplace) > 0 {
 		return
 	}
@@ -150,8 +152,8 @@ func (f *forecaster) suggestReplacePolicy(r *row) {
 // leaveBehind notes that a resource's delete would fail. Its data stays at risk, because the delete succeeds once the
 // blocker is gone.
 func (r *row) leaveBehind(blocker string) {
-	if r.holdsData() {
-		r.Need(plan.GrantDataLoss)
+	if r.containsData() {
+		r.Need(plan.ApprovalDataLoss)
 	}
 	if r.Order == plan.DeleteFirst {
 		return
@@ -195,7 +197,7 @@ func (f *forecaster) isSavedByDefault(r *row) bool {
 }
 
 func (r *row) lose(lost ...words.Message) {
-	r.Need(plan.GrantDataLoss)
+	r.Need(plan.ApprovalDataLoss)
 	r.Lose(lost...)
 }
 
@@ -242,7 +244,7 @@ func (f *forecaster) addUpdateLosses(r *row) {
 // offerExcuse suggests --allow for a replacement that is only possible. That flag excuses the whole row, so it is not
 // suggested if the row would fail, lose data or open access even without a replacement.
 func (r *row) offerExcuse() {
-	losesData := r.risksLoss || slices.Contains(r.Needs, plan.GrantDataLoss)
+	losesData := r.risksLoss || slices.Contains(r.Needs, plan.ApprovalDataLoss)
 	hasOtherRisk := r.Outlook.WouldFail() || losesData || r.Outlook.Has(plan.RiskAccess)
 	if r.Action == action.Update && r.mayBeReplacedByAWS() && !hasOtherRisk {
 		r.Also(words.ForecastMayBeInPlace.With(r.Type, r.ID))
@@ -254,5 +256,5 @@ func (r *row) offerExcuse() {
 func (r *row) mayBeReplacedByAWS() bool { return r.MayBeReplaced() && !resource.IsCustom(r.Type) }
 
 func (r *row) mayLoseData() bool {
-	return r.mayBeReplacedByAWS() && r.holdsData() && !r.schema.Revision
+	return r.mayBeReplacedByAWS() && r.containsData() && !r.schema.Revision
 }

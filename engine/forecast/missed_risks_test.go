@@ -102,7 +102,7 @@ func TestANestedStackTakesOnlyItsOwnParameters(t *testing.T) {
 		w.build(parent(1), with(child, "Parameters", `"K": {"Type": "String"}`), child, with(child, "Parameters", `"K": {"Type": "String"}, "L": {"Type": "String"}`))
 		w.rows(w.forecast(parent(2)), "Db noop [failure]")
 		w.rows(w.forecast(parent(3)), "Db/Parameters.L noop [failure]")
-		w.says(w.forecast(strings.Replace(parent(1), "Db", "Data", 1)), "Data/Jobs", words.FailsNameHeld)
+		w.says(w.forecast(strings.Replace(parent(1), "Db", "Data", 1)), "Data/Jobs", words.FailsNameOccupied)
 	})
 }
 

@@ -102,7 +102,7 @@ func (f *forecaster) findMovedExports(oldOutputs map[string]string) {
 		switch movesDown := strings.HasPrefix(nextStack, oldStack); {
 		case to == "", oldStack == nextStack, isUnread(f.next, from):
 		case movesDown, len(f.removedAround(from)) > 0:
-			f.failExport(name, words.FailsExportHeld.With(from, to))
+			f.failExport(name, words.FailsExportOccupied.With(from, to))
 		default:
 			f.markExportUnchecked(name, words.ForecastExportMoves.With(from, to))
 		}

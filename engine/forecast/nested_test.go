@@ -69,12 +69,12 @@ func TestAnExportBelongsToItsNestedStack(t *testing.T) {
 	plain := resources(queue("Mail", ""))
 	inWorld(t, func(w *world) {
 		w.build(resources(nested("Data", 1)), exporting(plain, `"a"`), plain)
-		w.says(w.forecast(resources(nested("Renamed", 1))), "shared", words.FailsExportHeld)
+		w.says(w.forecast(resources(nested("Renamed", 1))), "shared", words.FailsExportOccupied)
 		w.says(w.forecast(resources(nested("Data", 2), nested("Other", 1))), "shared", words.ForecastExportMoves)
 	})
 	inWorld(t, func(w *world) {
 		w.build(exporting(plain, `"a"`), exporting(plain, `"a"`))
-		w.says(w.forecast(resources(nested("Data", 1))), "shared", words.FailsExportHeld)
+		w.says(w.forecast(resources(nested("Data", 1))), "shared", words.FailsExportOccupied)
 		w.rows(w.forecast(with(plain, "Outputs", `"Renamed": {"Value": "a", "Export": {"Name": "shared"}}`)))
 	})
 }

@@ -53,7 +53,7 @@ func pair(gone, successor *row) {
 		successor.CausedBy = []string{gone.ID}
 		return
 	}
-	if gone.Action == action.Retain && gone.holdsAppData() {
+	if gone.Action == action.Retain && gone.containsAppData() {
 		gone.startEmptyAs(successor.ID)
 	}
 }

@@ -44,7 +44,7 @@ func (f *forecaster) judgeReplacement(r *row) {
 }
 
 func (r *row) replace(deleteFirst bool) {
-	r.Act(action.Replace, plan.GrantReplace)
+	r.Act(action.Replace, plan.ApprovalReplace)
 	r.MaybeReplace = nil
 	r.Old = r.Physical
 	r.Order = plan.CreateFirst

@@ -83,13 +83,13 @@ func (f *forecaster) markPossibleRemoval(r *row) {
 		return
 	}
 	if r.Action == action.Noop {
-		r.Act(action.Update, plan.GrantChange)
+		r.Act(action.Update, plan.ApprovalChange)
 	}
 	why := words.ForecastMayLeave
 	if !state.Keeps(r.old.WrittenDeletionPolicy()) {
 		why = words.ForecastMayBeDeleted
 		r.risksDelete = true
-		r.risksLoss = r.risksLoss || r.schema == nil || r.holdsData()
+		r.risksLoss = r.risksLoss || r.schema == nil || r.containsData()
 	}
 	r.risksAccess = r.risksDelete && f.opensByLeaving(r)
 	r.leaveOpen(why.With(), value.ListOf(added...))

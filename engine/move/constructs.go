@@ -54,7 +54,7 @@ func (d *detector) renamedConstructs(matches []Match) map[string][]string {
 	return renamed
 }
 
-func (d *detector) holdsData(at record.Address) bool {
+func (d *detector) containsData(at record.Address) bool {
 	p, known := d.env.Cloud.Provider(d.current[at].Type)
-	return !known || holdsData(p.Schema())
+	return !known || containsData(p.Schema())
 }

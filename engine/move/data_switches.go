@@ -50,7 +50,7 @@ type usedStack struct {
 func findSwitches(env Env, stacks []Stack, matches []Match) []Switch {
 	f := &switchFinder{env: env}
 	for _, s := range stacks {
-		if slices.ContainsFunc(s.Graph.Resources, func(r *template.Resource) bool { return holdsData(r.Schema) }) {
+		if slices.ContainsFunc(s.Graph.Resources, func(r *template.Resource) bool { return containsData(r.Schema) }) {
 			f.stacks = lists.Map(stacks, newUsedStack)
 			break
 		}
@@ -148,7 +148,7 @@ func (f *switchFinder) addLeftOver(pairs []record.Move, unpaired map[record.Addr
 	}
 }
 
-func holdsData(schema *resource.Schema) bool { return schema.DataBearing && KeepsItsObject(schema) }
+func containsData(schema *resource.Schema) bool { return schema.DataBearing && KeepsItsObject(schema) }
 
 func newUsedStack(s Stack) *usedStack {
 	u := &usedStack{Stack: s, state: state.New(s.Records, nil), recent: map[string]bool{}}
@@ -199,7 +199,7 @@ func (f *switchFinder) add(pair record.Move) {
 // has never moved.
 func (s *usedStack) isNew(id string) bool {
 	declared := s.Graph.Resource(id)
-	if declared == nil || !holdsData(declared.Schema) {
+	if declared == nil || !containsData(declared.Schema) {
 		return false
 	}
 	r := s.state.Peek(id)
@@ -249,7 +249,7 @@ func (f *switchFinder) leaving(s *usedStack) []*record.Record {
 			return false
 		}
 		p, known := f.env.Cloud.Provider(r.Type)
-		return known && holdsData(p.Schema()) && slices.ContainsFunc(f.stacks, func(other *usedStack) bool { return other.uses(r) })
+		return known && containsData(p.Schema()) && slices.ContainsFunc(f.stacks, func(other *usedStack) bool { return other.uses(r) })
 	})
 }
 

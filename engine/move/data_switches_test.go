@@ -21,9 +21,9 @@ import (
 // runUnderYes runs a part of a change with nothing but --yes.
 func (w *world) runUnderYes(change *prepare.Change, only ...string) runner.Result {
 	w.Helper()
-	grants := plan.Grants{}
-	grants.GiveAll(change.Plan, plan.GrantChange)
-	result, err := rig.Apply(w.Context(), w.app, change, rig.Consent{Approvals: grants.Approvals(change.Plan), Only: only}, prepare.Control{})
+	approvals := plan.Approvals{}
+	approvals.GiveAll(change.Plan, plan.ApprovalChange)
+	result, err := rig.Apply(w.Context(), w.app, change, rig.Consent{Approvals: approvals.Items(change.Plan), Only: only}, prepare.Control{})
 	w.must(err)
 	return result
 }
@@ -60,7 +60,7 @@ func TestAnEmptySuccessorWaitsForConsent(t *testing.T) {
 				w.write("api", c.after...)
 				change := w.plan("api")
 				w.wantSuggested(change, "Carts=Baskets")
-				if it := change.Plan.Item("Carts", 0); !it.LeavesData || !slices.Contains(it.Needs, plan.GrantDataLoss) {
+				if it := change.Plan.Item("Carts", 0); !it.LeavesData || !slices.Contains(it.Needs, plan.ApprovalDataLoss) {
 					w.Errorf("the old table needs %v: %s", it.Needs, it.Detail)
 				}
 				w.wantNothingUnderYes(change)
@@ -181,10 +181,10 @@ func TestNoPatternApprovesThatARetainedTableStartsEmpty(t *testing.T) {
 		w.release("Carts", "id", standard)
 		w.write("api", retainedTable("Carts", "sku", standard), parameter("Name", "!Ref Carts"))
 		p := w.plan("api").Plan
-		grants := plan.Grants{}
-		grants.Allow(p, plan.Allowance{Replaces: []string{"*", "AWS::DynamoDB::Table"}})
-		if grants.Covers(p.Item("Carts", 0)) {
-			w.Errorf("a pattern gives %v", grants)
+		approvals := plan.Approvals{}
+		approvals.Allow(p, plan.Allowance{Replaces: []string{"*", "AWS::DynamoDB::Table"}})
+		if approvals.Covers(p.Item("Carts", 0)) {
+			w.Errorf("a pattern gives %v", approvals)
 		}
 	})
 }

@@ -267,7 +267,7 @@ func removedSide(r *record.Record, schema *resource.Schema, stage string, usesRe
 // idSignature returns a signature of the logical ID and the create-only properties, which is unaffected by edits to tags
 // or other mutable properties. It returns "" for types that hold no data.
 func idSignature(id string, schema *resource.Schema, sealed value.Map) string {
-	if !holdsData(schema) {
+	if !containsData(schema) {
 		return ""
 	}
 	return within(id, digest(schema.Type, schema.CreateOnly(sealed)))
@@ -281,7 +281,7 @@ func unhashedOf(schema *resource.Schema, sealed value.Map) string {
 
 // untaggedOf returns a signature of the params without tags. It returns "" for types that hold no data.
 func untaggedOf(schema *resource.Schema, sealed value.Map) string {
-	if !holdsData(schema) {
+	if !containsData(schema) {
 		return ""
 	}
 	return digest(schema.Type, sealed.Without(schema.TagParam))

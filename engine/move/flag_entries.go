@@ -134,7 +134,7 @@ func (c *chooser) explainRetained(p Pair, tombstone *record.Tombstone, to record
 	}
 	target := c.stack(to.Stack)
 	physical := target.Graph.Resource(to.ID).Schema.Physical(tombstone.Key)
-	return words.MoveOfRetained.With(p, p.Old.Resource, plan.ApprovalLine(plan.GrantAdopt, target.declared().Typed(to.ID), physical)).AsRefusal()
+	return words.MoveOfRetained.With(p, p.Old.Resource, plan.ApprovalLine(plan.ApprovalAdopt, target.declared().Typed(to.ID), physical)).AsRefusal()
 }
 
 // addWholeStack handles a pair of the form OLD:*=NEW:*. It adds a move for each record of the source stack whose

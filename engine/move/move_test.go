@@ -298,9 +298,9 @@ func TestOnceTheNewResourceExistsNoMoveIsSuggested(t *testing.T) {
 		w.wantSuggested(source, "api:Role=data:Role")
 		w.deploy("data")
 
-		grants := plan.Grants{}
-		grants.GiveAll(source.Plan, plan.GrantChange)
-		result, err := rig.Apply(w.Context(), w.app, source, rig.Consent{Approvals: grants.Approvals(source.Plan)}, prepare.Control{})
+		approvals := plan.Approvals{}
+		approvals.GiveAll(source.Plan, plan.ApprovalChange)
+		result, err := rig.Apply(w.Context(), w.app, source, rig.Consent{Approvals: approvals.Items(source.Plan)}, prepare.Control{})
 		w.must(err)
 		if len(result.Next) != 1 || !strings.Contains(result.Next[0], "--allow-delete Role") || strings.Contains(result.Next[0], "=") {
 			w.Errorf("next is %q", result.Next)

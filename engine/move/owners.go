@@ -108,7 +108,7 @@ func (d *detector) ownersOf(old, new record.Address) (o owners, ok bool) {
 	if o.old == nil || o.new == nil {
 		return o, false
 	}
-	return o, KeepsItsObject(o.new.Schema) && !d.holdsData(o.old.Address())
+	return o, KeepsItsObject(o.new.Schema) && !d.containsData(o.old.Address())
 }
 
 // mayBeOne reports whether the new owner can be the old one under another name.
@@ -117,7 +117,9 @@ func (o owners) mayBeOne() bool {
 }
 
 // isPart reports whether a match is based only on equal properties, and its resources hold no data.
-func (d *detector) isPart(m Match) bool { return m.Evidence == SameSettings && !d.holdsData(m.Old[0]) }
+func (d *detector) isPart(m Match) bool {
+	return m.Evidence == SameSettings && !d.containsData(m.Old[0])
+}
 
 // splitByOwner resolves ambiguous matches by the resources' owners, as when two functions are renamed in one release.
 func (d *detector) splitByOwner(matches []Match) (split []Match) {

@@ -81,10 +81,10 @@ func TestNoPatternCoversWhatMayHaveMoved(t *testing.T) {
 	testtool.Long(t)
 	wantUncovered := func(w *world, p *plan.Plan, id string) {
 		w.Helper()
-		grants := plan.Grants{}
-		grants.Allow(p, plan.Allowance{Deletes: []string{"AWS::*", "*"}})
-		if it := p.Item(id, 0); it.Action != action.Delete || grants.Covers(it) {
-			w.Errorf("%s: %s is covered: %v", it.Action, id, grants)
+		approvals := plan.Approvals{}
+		approvals.Allow(p, plan.Allowance{Deletes: []string{"AWS::*", "*"}})
+		if it := p.Item(id, 0); it.Action != action.Delete || approvals.Covers(it) {
+			w.Errorf("%s: %s is covered: %v", it.Action, id, approvals)
 		}
 	}
 	for name, entries := range map[string]string{"alike": "[]", "no target": "[Role=Wroker]", "target deployed": "[Role=Other]"} {

@@ -342,7 +342,7 @@ func TestGoingBackReturnsToTheReplacedTableIfItsSuccessorIsGone(t *testing.T) {
 		time.Sleep(time.Hour)
 
 		change := back(good, result.RunID)
-		if it := change.Plan.Item("Carts", 0); it.LeavesData || slices.Contains(it.Needs, plan.GrantDataLoss) {
+		if it := change.Plan.Item("Carts", 0); it.LeavesData || slices.Contains(it.Needs, plan.ApprovalDataLoss) {
 			w.Errorf("a table that is gone is said to have data: %s", it.Detail)
 		}
 		w.succeed(change)

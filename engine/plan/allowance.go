@@ -24,9 +24,9 @@ type Allowance struct {
 	Redeploys, EndHolds []string
 }
 
-// Allow adds the grants that the allowance gives to the items of p.
-func (g Grants) Allow(p *Plan, a Allowance) {
-	g.giveRedeploys(p, a)
+// Allow adds the approvals that the allowance gives to the items of p.
+func (given Approvals) Allow(p *Plan, a Allowance) {
+	given.giveRedeploys(p, a)
 	if len(a.Deletes)+len(a.Replaces)+len(a.Unguarded) == 0 {
 		return
 	}
@@ -39,24 +39,24 @@ func (g Grants) Allow(p *Plan, a Allowance) {
 			firsts = append(firsts, pattern)
 		}
 	}
-	matches := map[Grant]func(*Item) bool{
-		GrantDelete:      anyMatches(table, a.Deletes),
-		GrantReplace:     anyMatches(table, replaces),
-		GrantDeleteFirst: anyMatches(table, firsts),
-		GrantUnguarded:   anyMatches(table, a.Unguarded),
+	matches := map[Approval]func(*Item) bool{
+		ApprovalDelete:      anyMatches(table, a.Deletes),
+		ApprovalReplace:     anyMatches(table, replaces),
+		ApprovalDeleteFirst: anyMatches(table, firsts),
+		ApprovalUnguarded:   anyMatches(table, a.Unguarded),
 	}
 	find := p.Finder()
-	g.giveWhere(p, slices.Collect(maps.Keys(matches)), func(it *Item, grant Grant) bool {
-		removes := grant != GrantUnguarded
+	given.giveWhere(p, slices.Collect(maps.Keys(matches)), func(it *Item, approval Approval) bool {
+		removes := approval != ApprovalUnguarded
 		// A flag may approve the delete of data in advance, because that delete still waits for --allow-data-loss.
-		hasData := removes && it.Asks(GrantDataLoss) && !(a.IsOfFlags && grant == GrantDelete)
-		needsName := hasData || it.ConsentFor(grant, ByFlags) > Pattern
+		hasData := removes && it.Asks(ApprovalDataLoss) && !(a.IsOfFlags && approval == ApprovalDelete)
+		needsName := hasData || it.ConsentFor(approval, ByFlags) > Pattern
 		isNamed := removes && slices.Contains(a.Losses, it.ID)
 		if needsName && !isNamed {
 			return false
 		}
-		endsReplacement := grant == GrantDelete && !find(it.ID, 0).Removal // The resource stays, so this is its old generation.
-		return matches[grant](it) || (endsReplacement && matches[GrantReplace](it))
+		endsReplacement := approval == ApprovalDelete && !find(it.ID, 0).Removal // The resource stays, so this is its old generation.
+		return matches[approval](it) || (endsReplacement && matches[ApprovalReplace](it))
 	})
 }
 
@@ -71,19 +71,19 @@ func anyMatches(table *names.Table, patterns []string) func(*Item) bool {
 	}
 }
 
-// GiveThrowaway adds the grants for "destroy --throwaway": every delete, and data loss for Disposable items (S25). An
+// GiveThrowaway adds the approvals for "destroy --throwaway": every delete, and data loss for Disposable items (S25). An
 // approval applies to every generation of a logical ID, so data loss is approved only if all generations are
 // Disposable.
-func (g Grants) GiveThrowaway(p *Plan) {
-	g.GiveAll(p, GrantDelete)
+func (given Approvals) GiveThrowaway(p *Plan) {
+	given.GiveAll(p, ApprovalDelete)
 	kept := map[string]bool{}
 	for i := range p.Items {
 		it := &p.Items[i]
 		kept[it.ID] = kept[it.ID] || !it.Disposable
 	}
 	for i := range p.Items {
-		if it := &p.Items[i]; !kept[it.ID] && slices.Contains(it.Needs, GrantDataLoss) {
-			g.Give(it.ID, GrantDataLoss)
+		if it := &p.Items[i]; !kept[it.ID] && slices.Contains(it.Needs, ApprovalDataLoss) {
+			given.Give(it.ID, ApprovalDataLoss)
 		}
 	}
 }

@@ -12,7 +12,7 @@ import (
 func (b Bundle) NeededAllowance() (needed Allowance) {
 	for _, e := range b {
 		own := e.Plan.patternsForMissing()
-		given := Grants{}
+		given := Approvals{}
 		given.GiveImplied(e.Plan, ByFlags)
 		given.Allow(e.Plan, own)
 		isCovered := given.MissingFlags(e.Plan) == "" && e.Plan.CountBlocked() == 0
@@ -31,25 +31,25 @@ func (p *Plan) patternsForMissing() (a Allowance) {
 	n := p.namer()
 	for _, it := range lists.Where(p.Items, (*Item).CanRun) {
 		missing := it.missing(nil)
-		if slices.Contains(missing, GrantDelete) {
-			a.Deletes = append(a.Deletes, n.pattern(it, GrantDelete))
+		if slices.Contains(missing, ApprovalDelete) {
+			a.Deletes = append(a.Deletes, n.pattern(it, ApprovalDelete))
 		}
-		if slices.Contains(missing, GrantReplace) {
-			a.Replaces = append(a.Replaces, n.pattern(it, GrantReplace))
+		if slices.Contains(missing, ApprovalReplace) {
+			a.Replaces = append(a.Replaces, n.pattern(it, ApprovalReplace))
 		}
-		if slices.Contains(missing, GrantDeleteFirst) {
-			a.Replaces = append(a.Replaces, n.pattern(it, GrantReplace)+"="+string(DeleteFirst))
+		if slices.Contains(missing, ApprovalDeleteFirst) {
+			a.Replaces = append(a.Replaces, n.pattern(it, ApprovalReplace)+"="+string(DeleteFirst))
 		}
-		if slices.Contains(missing, GrantUnguarded) {
-			a.Unguarded = append(a.Unguarded, n.pattern(it, GrantUnguarded))
+		if slices.Contains(missing, ApprovalUnguarded) {
+			a.Unguarded = append(a.Unguarded, n.pattern(it, ApprovalUnguarded))
 		}
 	}
 	return Allowance{Deletes: lists.Unique(a.Deletes), Replaces: lists.Unique(a.Replaces), Unguarded: lists.Unique(a.Unguarded)}
 }
 
 // pattern is word for reclaim.yaml, where a construct's name does not stand for its parts.
-func (n *namer) pattern(it *Item, g Grant) string {
-	word := n.word(it, g)
+func (n *namer) pattern(it *Item, approval Approval) string {
+	word := n.word(it, approval)
 	if isPart := n.removed[word] != nil && n.table.Path(it.ID) != word; isPart {
 		return word + "/*"
 	}

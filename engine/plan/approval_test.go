@@ -11,24 +11,24 @@ import (
 
 // S25
 func TestAnItemMayUseOnlyTheApprovalsThatItsRunCanNeed(t *testing.T) {
-	all := []Grant{GrantReplace, GrantDelete, GrantDataLoss, GrantUnguarded, GrantReclaim}
+	all := []Approval{ApprovalReplace, ApprovalDelete, ApprovalDataLoss, ApprovalUnguarded, ApprovalReclaim}
 	for name, c := range map[string]struct {
 		item Item
-		want []Grant
+		want []Approval
 	}{
 		"a create":                   {createOf("X"), nil},
-		"a create of unchecked uses": {createOf("X", withMarks(Marks{IgnoresUses: true})), []Grant{GrantUnguarded}},
-		"a create of a duplicate":    {createOf("X", withMarks(Marks{AllowsDuplicate: true})), []Grant{GrantUnguarded}},
-		"an update":                  {updateOf("X"), []Grant{GrantReplace, GrantDataLoss}},
+		"a create of unchecked uses": {createOf("X", withMarks(Marks{IgnoresUses: true})), []Approval{ApprovalUnguarded}},
+		"a create of a duplicate":    {createOf("X", withMarks(Marks{AllowsDuplicate: true})), []Approval{ApprovalUnguarded}},
+		"an update":                  {updateOf("X"), []Approval{ApprovalReplace, ApprovalDataLoss}},
 		"an update that may reboot": {
-			updateOf("X", withMarks(Marks{MayReboot: true})), []Grant{GrantReplace, GrantDataLoss, GrantUnguarded}},
+			updateOf("X", withMarks(Marks{MayReboot: true})), []Approval{ApprovalReplace, ApprovalDataLoss, ApprovalUnguarded}},
 		"an update after a failure": {
-			updateOf("X", withMarks(Marks{FollowsFailure: true})), []Grant{GrantReplace, GrantDataLoss, GrantReclaim}},
+			updateOf("X", withMarks(Marks{FollowsFailure: true})), []Approval{ApprovalReplace, ApprovalDataLoss, ApprovalReclaim}},
 		"a half-made reclaim": {
-			itemOf("X", action.Reclaim, func(it *Item) { it.Incomplete = "failed" }), []Grant{GrantReplace, GrantDataLoss}},
-		"a wait":                      {itemOf("X", action.Wait), []Grant{GrantUnguarded}},
-		"a wait that may be a delete": {itemOf("X", action.Wait, asRemoval), []Grant{GrantDelete, GrantDataLoss}},
-		"a delete without data":       {deleteOf("X"), []Grant{GrantDelete}},
+			itemOf("X", action.Reclaim, func(it *Item) { it.Incomplete = "failed" }), []Approval{ApprovalReplace, ApprovalDataLoss}},
+		"a wait":                      {itemOf("X", action.Wait), []Approval{ApprovalUnguarded}},
+		"a wait that may be a delete": {itemOf("X", action.Wait, asRemoval), []Approval{ApprovalDelete, ApprovalDataLoss}},
+		"a delete without data":       {deleteOf("X"), []Approval{ApprovalDelete}},
 		"a retain":                    {itemOf("X", action.Retain, asRemoval), nil},
 	} {
 		if got := lists.Filter(all, c.item.MayUse); !slices.Equal(got, c.want) {
@@ -51,7 +51,7 @@ func TestThrowawayDataTakesTheBulkTickUnlessARetainedResourceNeedsIt(t *testing.
 		"the key of a retained one":  {[]itemOption{throwaway, neededByRetained}, OnOrphanScreen, StackName},
 		"throwaway data of a deploy": {[]itemOption{throwaway}, InUI, StackName},
 	} {
-		key := deleteOf("Key", append(c.options, needing(GrantDataLoss))...)
+		key := deleteOf("Key", append(c.options, needing(ApprovalDataLoss))...)
 		if got := key.Consent(c.channel); got != c.want {
 			t.Errorf("%s: the consent is %d, want %d", name, got, c.want)
 		}

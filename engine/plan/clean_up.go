@@ -24,7 +24,7 @@ func (p *Plan) OnlyCleansUp() bool {
 // No approval unblocks it, so a release is complete without it. Otherwise, an imported Lambda version would make every
 // release of its function incomplete until the import is finished.
 func (it *Item) AwaitsImport() bool {
-	return it.Removal && it.Marks.HeldByCloudFormation && !it.IsSuspectedMove()
+	return it.Removal && it.Marks.OwnedByCloudFormation && !it.IsSuspectedMove()
 }
 
 // IsLive reports whether the plan has nothing to do, except for clean-up removals that are blocked.

@@ -8,19 +8,19 @@ import (
 )
 
 // This file has the one table that says what approves each kind of change (S25). For example, a release drops the topic
-// Alerts. Its delete needs GrantDelete, for which kindOf finds the row kindDelete. So a pipeline passes a pattern or the
+// Alerts. Its delete needs ApprovalDelete, for which kindOf finds the row kindDelete. So a pipeline passes a pattern or the
 // topic's name, a terminal asks for the stack's name, the UI wants a tick, and watch leaves the topic alone.
 //
 // A new rule is a case in kindOf and a row of the table. Only these exceptions decide elsewhere, because each depends on
 // something other than the item:
 //
-//   - Grants.Allow lets a pattern remove what --allow-data-loss names, and lets no pattern of reclaim.yaml remove data.
-//   - Grants.FinishReplacements lets the approval of a replacement delete the old generation that an earlier run has left.
-//   - Grants.GiveThrowaway approves the deletes and the throwaway data of "destroy --throwaway".
-//   - Grants.GiveEarlierPublishing lets --yes approve a new deployment in a plan that version 0.6 has saved.
+//   - Approvals.Allow lets a pattern remove what --allow-data-loss names, and lets no pattern of reclaim.yaml remove data.
+//   - Approvals.FinishReplacements lets the approval of a replacement delete the old generation that an earlier run has left.
+//   - Approvals.GiveThrowaway approves the deletes and the throwaway data of "destroy --throwaway".
+//   - Approvals.GiveEarlierPublishing lets --yes approve a new deployment in a plan that version 0.6 has saved.
 //   - CheckedOrphan.DeleteConsent gives the bulk tick only to what is known to be worthless, and to nothing that may serve others.
 //   - approveRollback, in package deploy, lets an automatic rollback replace what the failed run has made.
-//   - watchGrants, in package runner, keeps watch from taking any resource but a revision out of the stack.
+//   - watchApprovals, in package runner, keeps watch from taking any resource but a revision out of the stack.
 
 // A Channel is a way to approve a plan, and a column of the table.
 type Channel int
@@ -95,45 +95,45 @@ var consents = [kindCount][channelCount]Consent{
 	kindUnproven:          {OwnName, OwnName, OwnName, Never, Never, Never, OwnName},
 }
 
-// kindOf returns the row that decides about one of the item's grants. The first case that matches wins.
-func (i *Item) kindOf(g Grant) kind {
-	removes := g == GrantDelete || g == GrantReplace
+// kindOf returns the row that decides about one of the item's approvals. The first case that matches wins.
+func (i *Item) kindOf(approval Approval) kind {
+	removes := approval == ApprovalDelete || approval == ApprovalReplace
 	isOthersWork := i.Marks.OfMissingDeploy || i.OverwritesDeploy()
 	// An update may turn into a replacement that deletes first. The mark covers that downtime only if the plan shows it.
-	isImplied := i.Marks.ImpliedByYes && (removes || (g == GrantDeleteFirst && slices.Contains(i.Needs, g)))
-	isRevision := removes && i.Superseded && !i.Asks(GrantDataLoss) && i.Marks.Revisions != RevisionsKept
+	isImplied := i.Marks.ImpliedByYes && (removes || (approval == ApprovalDeleteFirst && slices.Contains(i.Needs, approval)))
+	isRevision := removes && i.Superseded && !i.Asks(ApprovalDataLoss) && i.Marks.Revisions != RevisionsKept
 	switch {
-	case g == GrantChange && i.OverwritesDeploy():
+	case approval == ApprovalChange && i.OverwritesDeploy():
 		return kindOverwritesDeploy
-	case g == GrantChange && i.RetainedData() != "":
+	case approval == ApprovalChange && i.RetainedData() != "":
 		return kindStartsEmpty
-	case g == GrantChange:
+	case approval == ApprovalChange:
 		return kindOrdinary
-	case g == GrantRedeploy:
+	case approval == ApprovalRedeploy:
 		return kindRedeploys
 	case isImplied && !isOthersWork:
 		return kindImplied
-	case (removes || g == GrantDeleteFirst) && i.isReliedOn():
+	case (removes || approval == ApprovalDeleteFirst) && i.isReliedOn():
 		return kindReliedOn
 	case isRevision && isOthersWork && i.Marks.Revisions != RevisionsAllowed:
 		return kindOthersRevision
 	case isRevision:
 		return kindImplied
-	case g == GrantDelete:
+	case approval == ApprovalDelete:
 		return kindDelete
-	case g == GrantReplace:
+	case approval == ApprovalReplace:
 		return kindReplace
-	case g == GrantDeleteFirst:
+	case approval == ApprovalDeleteFirst:
 		return kindDeletesFirst
-	case g == GrantReclaim, g == GrantLetGo:
+	case approval == ApprovalReclaim, approval == ApprovalLetGo:
 		return kindChangesCustody
-	case g == GrantUnguarded && len(i.Lifted) == 0:
+	case approval == ApprovalUnguarded && len(i.Lifted) == 0:
 		return kindSkipsSignals
-	case g == GrantDataLoss && i.IsNeededByRetained():
+	case approval == ApprovalDataLoss && i.IsNeededByRetained():
 		return kindLosesRetainedData
-	case g == GrantDataLoss && i.DeletesLogs():
+	case approval == ApprovalDataLoss && i.DeletesLogs():
 		return kindLosesLogs
-	case g == GrantDataLoss:
+	case approval == ApprovalDataLoss:
 		return kindLosesData
 	}
 	return kindUnproven
@@ -161,23 +161,23 @@ func (p *Plan) ChooseRevisions(isAllowed *bool) {
 	}
 }
 
-// ConsentFor returns what gives the item one grant in a channel.
-func (i *Item) ConsentFor(g Grant, c Channel) Consent {
-	losesThrowawayData := g == GrantDataLoss && i.Disposable && !i.IsNeededByRetained()
+// ConsentFor returns what gives the item one approval in a channel.
+func (i *Item) ConsentFor(approval Approval, c Channel) Consent {
+	losesThrowawayData := approval == ApprovalDataLoss && i.Disposable && !i.IsNeededByRetained()
 	if c == OnOrphanScreen && losesThrowawayData { // Its loss was approved before it existed.
 		return consents[kindDelete][c]
 	}
-	return consents[i.kindOf(g)][c]
+	return consents[i.kindOf(approval)][c]
 }
 
-// Consent returns what approves the whole item in a channel, which is the most that any of its grants needs.
+// Consent returns what approves the whole item in a channel, which is the most that any of its approvals needs.
 func (i *Item) Consent(c Channel) Consent {
 	if !i.CanRun() {
 		return Never
 	}
-	most := i.ConsentFor(GrantChange, c) // A delete can overwrite a deploy too.
-	for _, g := range i.Needs {
-		most = max(most, i.ConsentFor(g, c))
+	most := i.ConsentFor(ApprovalChange, c) // A delete can overwrite a deploy too.
+	for _, approval := range i.Needs {
+		most = max(most, i.ConsentFor(approval, c))
 	}
 	return most
 }
@@ -185,28 +185,30 @@ func (i *Item) Consent(c Channel) Consent {
 // NeedsOnlyYes reports whether --yes alone approves the item.
 func (i *Item) NeedsOnlyYes() bool { return i.Consent(ByFlags) == Implied }
 
-// YesGives reports whether --yes gives the item a grant.
-func (i *Item) YesGives(g Grant) bool { return i.ConsentFor(g, ByFlags) == Implied }
+// YesGives reports whether --yes gives the item an approval.
+func (i *Item) YesGives(approval Approval) bool { return i.ConsentFor(approval, ByFlags) == Implied }
 
 // NeedsTypedName reports whether the user must type the resource's name to tick the item in the UI.
 func (i *Item) NeedsTypedName() bool { return i.Consent(InUI) >= OwnName }
 
-// NeedsStackName reports whether the review on a screen asks for the stack's name before it gives the item some grants.
-func (i *Item) NeedsStackName(grants []Grant, c Channel) bool {
-	return slices.ContainsFunc(grants, func(g Grant) bool { return i.ConsentFor(g, c) == StackName })
+// NeedsStackName reports whether the review on a screen asks for the stack's name before it gives the item some approvals.
+func (i *Item) NeedsStackName(approvals []Approval, c Channel) bool {
+	return slices.ContainsFunc(approvals, func(approval Approval) bool { return i.ConsentFor(approval, c) == StackName })
 }
 
-// IsOrdinary reports whether the item is a create, an update or another change that needs only GrantChange. Unlike
+// IsOrdinary reports whether the item is a create, an update or another change that needs only ApprovalChange. Unlike
 // NeedsOnlyYes, it does not depend on the user's settings or checkout.
 func (i *Item) IsOrdinary() bool {
-	return i.CanRun() && !slices.ContainsFunc(i.Needs, func(g Grant) bool { return g != GrantChange })
+	return i.CanRun() && !slices.ContainsFunc(i.Needs, func(approval Approval) bool { return approval != ApprovalChange })
 }
 
 // RemovesWithoutLoss reports whether the item deletes a resource that its template could create again as it was. So the
 // resource is wiring, and has no members that others have added. It is also not a suspected move, and no colleague has
 // deployed it.
 func (i *Item) RemovesWithoutLoss() bool {
-	needsMore := slices.ContainsFunc(i.Needs, func(g Grant) bool { return g != GrantChange && g != GrantDelete && g != GrantReplace })
+	needsMore := slices.ContainsFunc(i.Needs, func(approval Approval) bool {
+		return approval != ApprovalChange && approval != ApprovalDelete && approval != ApprovalReplace
+	})
 	mayBeMissed := i.Loss != "" || i.isReliedOn() || i.OverwritesDeploy()
 	return i.Action == action.Delete && i.isWiring() && !needsMore && !mayBeMissed
 }
@@ -221,13 +223,13 @@ const logGroupType = "AWS::Logs::LogGroup"
 
 // DeletesLogs reports whether the item deletes a log group with its events.
 func (i *Item) DeletesLogs() bool {
-	return i.Type == logGroupType && i.Action == action.Delete && slices.Contains(i.Needs, GrantDataLoss)
+	return i.Type == logGroupType && i.Action == action.Delete && slices.Contains(i.Needs, ApprovalDataLoss)
 }
 
 // NeedsNameOnlyForData reports whether a loss of data is the only reason why a user must type the resource's name.
 func (i *Item) NeedsNameOnlyForData() bool {
 	rest := *i
-	rest.Needs = lists.Without(i.Needs, GrantDataLoss)
+	rest.Needs = lists.Without(i.Needs, ApprovalDataLoss)
 	losesData := len(rest.Needs) < len(i.Needs)
 	return losesData && !i.IsNeededByRetained() && !i.isReliedOn() && rest.Consent(OnTerminal) < OwnName
 }

@@ -48,47 +48,47 @@ func (p *Plan) RemovedConstructs() map[string][]*Item {
 type namer struct {
 	table   *names.Table
 	removed map[string][]*Item // see RemovedConstructs
-	open    Grants             // what the items of the plan need
+	open    Approvals          // what the items of the plan need
 }
 
 func (p *Plan) namer() *namer {
-	n := &namer{table: p.unfiltered().Names(), removed: p.RemovedConstructs(), open: Grants{}}
+	n := &namer{table: p.unfiltered().Names(), removed: p.RemovedConstructs(), open: Approvals{}}
 	for _, it := range lists.Where(p.Items, (*Item).CanRun) {
 		n.open.Give(it.ID, it.Needs...)
 	}
 	return n
 }
 
-// word returns the value of the flag that gives an item a grant: the outermost removed construct that approves it, or
+// word returns the value of the flag that gives an item an approval: the outermost removed construct that approves it, or
 // else its name. A suggestion for a part of a plan must not approve the rest, so it may have to use the logical ID.
-func (n *namer) word(it *Item, g Grant) string {
+func (n *namer) word(it *Item, approval Approval) string {
 	word := n.table.Typed(it.ID)
-	if g != GrantDelete && g != GrantDataLoss {
+	if approval != ApprovalDelete && approval != ApprovalDataLoss {
 		return word
 	}
-	if n.approvesMore(word, g) {
+	if n.approvesMore(word, approval) {
 		word = it.ID
 	}
-	if !it.ConstructGives(g) {
+	if !it.ConstructGives(approval) {
 		return word
 	}
 	for path := n.table.Path(it.ID); path != ""; path = names.Parent(path) {
-		covered := lists.Filter(n.removed[path], func(part *Item) bool { return part.ConstructGives(g) })
-		if len(covered) > 1 && names.IsPlain(path) && !n.approvesMore(path, g) {
+		covered := lists.Filter(n.removed[path], func(part *Item) bool { return part.ConstructGives(approval) })
+		if len(covered) > 1 && names.IsPlain(path) && !n.approvesMore(path, approval) {
 			word = path
 		}
 	}
 	return word
 }
 
-// approvesMore reports whether a construct's name would give a grant to an item that the plan has been filtered to omit.
-func (n *namer) approvesMore(path string, g Grant) bool {
+// approvesMore reports whether a construct's name would give an approval to an item that the plan has been filtered to omit.
+func (n *namer) approvesMore(path string, approval Approval) bool {
 	return slices.ContainsFunc(n.removed[path], func(part *Item) bool {
-		return part.ConstructGives(g) && !part.YesGives(g) && !n.open.Has(part.ID, g)
+		return part.ConstructGives(approval) && !part.YesGives(approval) && !n.open.Has(part.ID, approval)
 	})
 }
 
-// ConstructGives reports whether the item needs a grant, and the name of a removed construct that contains it gives that.
-func (i *Item) ConstructGives(g Grant) bool {
-	return slices.Contains(i.Needs, g) && i.ConsentFor(g, ByFlags) <= Construct
+// ConstructGives reports whether the item needs an approval, and the name of a removed construct that contains it gives that.
+func (i *Item) ConstructGives(approval Approval) bool {
+	return slices.Contains(i.Needs, approval) && i.ConsentFor(approval, ByFlags) <= Construct
 }

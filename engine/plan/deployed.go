@@ -27,7 +27,7 @@ func LastDeployed(v record.View, runs []record.Run) (*Deployed, error) {
 		return nil, err
 	}
 	deployed := &Deployed{Run: run, Items: p.Items}
-	at := slices.IndexFunc(runs, func(e record.Run) bool { return e.ID == run.ID })
+	at := slices.IndexFunc(runs, func(other record.Run) bool { return other.ID == run.ID })
 	for _, later := range runs[at+1:] {
 		hasTemplate := later.Verb == record.VerbDeploy || later.Basis.AsOf != ""
 		if later.Refused || !hasTemplate {

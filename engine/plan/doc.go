@@ -5,6 +5,6 @@
 // must never call AWS. It must also never change how an existing field is encoded: the [Fingerprint] hashes the JSON,
 // and a plan saved by an earlier Reclaim version has to keep its fingerprint.
 //
-// Start with [Plan] and [Item]. [Grant] lists the approvals and their flags. [Plan.HeldBack] finds approved items that
+// Start with [Plan] and [Item]. [Approval] lists the approvals and their flags. [Plan.Waiting] finds approved items that
 // must wait for a blocked or unapproved item. [SameInputs] checks that a later read still matches what was approved.
 package plan

@@ -88,7 +88,7 @@ func (p *Plan) deriveDecisions() {
 	p.HasIrreversibleUpdate = p.HasNote(words.RollbackUpdateStays)
 	p.LeavesRelease = p.LeavesUpdates || p.HasIrreversibleUpdate
 	p.IsThrowaway = p.HasNote(words.IsThrowaway)
-	p.IsOfTrial = slices.ContainsFunc([]words.Code{words.ImportUnfinished, words.TrialUnfinishedHeld, words.ImportLettingGo}, p.HasNote)
+	p.IsOfTrial = slices.ContainsFunc([]words.Code{words.ImportUnfinished, words.TrialUnfinishedBlocks, words.ImportLettingGo}, p.HasNote)
 	p.EndsTrial = p.HasNote(words.TrialEnds)
 	for i := range p.Items {
 		it := &p.Items[i]
@@ -130,7 +130,7 @@ func (i *Item) marksFromCodes() Marks {
 	marks := Marks{
 		Publishes:          says(words.DeletesOnlyDeployment),
 		DeletesRoutesFirst: says(words.AfterRouteDeletes),
-		HoldsRoutes:        says(words.HoldsRoutes),
+		DelaysRoutes:       says(words.DelaysRoutes),
 		RetainedByPolicy:   says(words.Retained),
 		GoesWithParent:     says(words.GoesWithParent),
 		LacksRetainedData:  says(words.EmptyBeside, words.DataStaysInRetained),
@@ -140,20 +140,20 @@ func (i *Item) marksFromCodes() Marks {
 		KeepsOneWayValue:   says(words.OneWayKept, words.OneWayCompanionKept),
 		FollowsFailure: says(words.UpdateFailed, words.HalfMade, words.HalfMadeKept, words.HalfMadePresumed,
 			words.ForcesDeployment, words.MayForceDeployment, words.MayResend),
-		CannotRetry:          says(words.WillBeBlocked),
-		CannotBeSent:         says(words.CannotDo),
-		StackIsInOtherStore:  says(words.RebuildAdvised),
-		Disowned:             says(words.Disowned),
-		BlockedByTrial:       says(words.StillInCloudFormation, words.OtherMembersOnTrial),
-		HeldByCloudFormation: says(words.StillInCloudFormation),
-		LeftBehind:           says(words.ForecastLeftBehind),
-		Recreates:            says(words.RollbackCreatesAgain, words.RollbackMayCreateAgain),
-		RestoresRoute:        says(words.RollbackRestoresRoute),
-		ComesBackEmpty:       says(words.RollbackComesBackEmpty, words.RollbackNewKey),
-		MayKeepData:          says(words.RollbackMayKeepData),
-		KeepsOutboundRules:   says(words.RollbackKeepsOutbound),
-		UsedAfterRollback:    says(words.StillUsed),
-		KeptByRollback:       says(words.RollbackKeepsRetained),
+		CannotRetry:           says(words.WillBeBlocked),
+		CannotBeSent:          says(words.CannotDo),
+		StackIsInOtherStore:   says(words.RebuildAdvised),
+		Disowned:              says(words.Disowned),
+		BlockedByTrial:        says(words.StillInCloudFormation, words.OtherMembersOnTrial),
+		OwnedByCloudFormation: says(words.StillInCloudFormation),
+		LeftBehind:            says(words.ForecastLeftBehind),
+		Recreates:             says(words.RollbackCreatesAgain, words.RollbackMayCreateAgain),
+		RestoresRoute:         says(words.RollbackRestoresRoute),
+		ComesBackEmpty:        says(words.RollbackComesBackEmpty, words.RollbackNewKey),
+		MayKeepData:           says(words.RollbackMayKeepData),
+		KeepsOutboundRules:    says(words.RollbackKeepsOutbound),
+		UsedAfterRollback:     says(words.StillUsed),
+		KeptByRollback:        says(words.RollbackKeepsRetained),
 	}
 	if waits := i.Why.Only(words.WaitsForBlocked); len(waits) > 0 && len(waits[0].Args) > 0 {
 		marks.WaitsFor = waits[0].Args[0]
@@ -161,11 +161,11 @@ func (i *Item) marksFromCodes() Marks {
 	return marks
 }
 
-// GiveEarlierPublishing adds what --yes approves in a plan of version 0.6, whose new deployments ask for GrantReplace.
-func (g Grants) GiveEarlierPublishing(p *Plan) {
-	for _, it := range g.Lacking(p, GrantReplace) {
+// GiveEarlierPublishing adds what --yes approves in a plan of version 0.6, whose new deployments ask for ApprovalReplace.
+func (given Approvals) GiveEarlierPublishing(p *Plan) {
+	for _, it := range given.Lacking(p, ApprovalReplace) {
 		if it.Marks.Publishes {
-			g.Give(it.ID, GrantReplace)
+			given.Give(it.ID, ApprovalReplace)
 		}
 	}
 }

@@ -11,14 +11,16 @@ import (
 
 func TestAnApprovalCoversOnlyTheEffectThatWasShown(t *testing.T) { // S25, S63
 	losing := func(a action.Kind, lost ...words.Message) plan.Item {
-		return plan.Item{Action: a, Needs: []plan.Grant{plan.GrantDataLoss}, Lost: lost}
+		return plan.Item{Action: a, Needs: []plan.Approval{plan.ApprovalDataLoss}, Lost: lost}
 	}
-	presumed := func(a action.Kind) plan.Item { return plan.Item{Action: a, Needs: []plan.Grant{plan.GrantPresumed}} }
+	presumed := func(a action.Kind) plan.Item {
+		return plan.Item{Action: a, Needs: []plan.Approval{plan.ApprovalPresumed}}
+	}
 	all := words.LosesData.With("items")
 	expiry := words.LosesByUpdate.With("expired items")
 	backups := words.LosesByUpdate.With("backups")
 	mayReplace := losing(action.Update, expiry)
-	mayReplace.MayNeed = []plan.Grant{plan.GrantReplace, plan.GrantDataLoss}
+	mayReplace.MayNeed = []plan.Approval{plan.ApprovalReplace, plan.ApprovalDataLoss}
 	for name, c := range map[string]struct {
 		shown, later plan.Item
 		covered      bool

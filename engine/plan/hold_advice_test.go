@@ -28,7 +28,7 @@ func TestTheAdviceOnAHoldNamesWhatIsHeldAndWhatIsMissing(t *testing.T) {
 		"a restored resource changes": {adding(), usual},
 		"nothing held changes":        {func(p *Plan) { p.Items = []Item{updateOf("Cart")} }, nil},
 		"its version changes too": {func(p *Plan) {
-			adding(createOf("Version", needing(GrantRedeploy), withMarks(Marks{ShownUnder: "Api"})))(p)
+			adding(createOf("Version", needing(ApprovalRedeploy), withMarks(Marks{ShownUnder: "Api"})))(p)
 			p.Holds[0].IDs = []string{"Api", "Version"}
 		}, words.Messages{words.HoldChangesAgain.With("Api, Version"), toEnd, once}},
 		"an unrestored resource is held too": {func(p *Plan) {

@@ -9,7 +9,7 @@ import (
 )
 
 func heldUpdate(id string) Item {
-	return Item{ID: id, Action: action.Update, Needs: []Grant{GrantChange, GrantRedeploy}}
+	return Item{ID: id, Action: action.Update, Needs: []Approval{ApprovalChange, ApprovalRedeploy}}
 }
 
 func idsOfItems(items []*Item) []string {
@@ -36,9 +36,9 @@ func TestAnApprovalCountsOnlyForItsOwnHold(t *testing.T) {
 		{Allowance{Redeploys: []string{"e-3"}, EndHolds: []string{"e-3", "e-fix", ""}}, nil},
 		{Allowance{Redeploys: []string{"e-fix"}}, []string{"Stale"}},
 	} {
-		grants := Grants{}
-		grants.Allow(p, c.given)
-		approved := lists.Filter(p.HeldItems(), func(it *Item) bool { return grants.Has(it.ID, GrantRedeploy) })
+		approvals := Approvals{}
+		approvals.Allow(p, c.given)
+		approved := lists.Filter(p.HeldItems(), func(it *Item) bool { return approvals.Has(it.ID, ApprovalRedeploy) })
 		if got := idsOfItems(approved); !slices.Equal(got, c.want) {
 			t.Errorf("%+v approves %v, want %v", c.given, got, c.want)
 		}

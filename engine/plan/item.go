@@ -73,7 +73,7 @@ type Item struct {
 	Order        Order          `json:"order,omitempty"`        // of a replacement
 	Cause        []value.Path   `json:"cause,omitempty"`        // fields that force the replacement
 	MaybeReplace []value.Path   `json:"maybeReplace,omitempty"` // fields that may turn out to force a replacement
-	MayNeed      []Grant        `json:"mayNeed,omitempty"`      // the grants that such a replacement would need
+	MayNeed      []Approval     `json:"mayNeed,omitempty"`      // the approvals that such a replacement would need
 	Incomplete   string         `json:"incomplete,omitempty"`   // the service's reason, if the create only partly succeeded
 	Old          string         `json:"old,omitempty"`          // physical ID of the replaced object, or of the one that a create leaves behind
 	OldType      string         `json:"oldType,omitempty"`      // the old object's type, if the type changes
@@ -130,8 +130,8 @@ type Item struct {
 	// Gaps describes the unknown values that the item depends on, keyed by a reference such as "Orders.Arn".
 	Gaps map[string]Gap `json:"gaps,omitempty"`
 
-	DependsOn []string `json:"dependsOn,omitempty"` // the IDs that must be done first; for a removal, those are its dependents
-	Needs     []Grant  `json:"needs,omitempty"`     // the approvals without which it does not run
+	DependsOn []string   `json:"dependsOn,omitempty"` // the IDs that must be done first; for a removal, those are its dependents
+	Needs     []Approval `json:"needs,omitempty"`     // the approvals without which it does not run
 
 	// DeletesFirst lists, in order, the generations that must be deleted before this item can run.
 	DeletesFirst []record.Ref `json:"deletesFirst,omitempty"`
@@ -139,7 +139,7 @@ type Item struct {
 	// because a policy refers to them, because this item is an API deployment that copies them, because they permit
 	// the routes that this item puts live, or because they take the place of its inline rules.
 	After []string `json:"after,omitempty"`
-	// Group is shared by the changes that run together or not at all; see HeldBack.
+	// Group is shared by the changes that run together or not at all; see Waiting.
 	Group string `json:"group,omitempty"`
 	// Serves is the logical ID of an edited resource that this resource exists only to support. If that resource is held
 	// back, so is this update. On a removal, it is the removed resource that this resource stays with; see IsPart. On a
@@ -251,9 +251,9 @@ func (i *Item) Explain(why ...words.Message) {
 func (i *Item) Also(why ...words.Message) { i.Explain(slices.Concat(i.Why, why)...) }
 
 // Act sets the action, the approval that it needs, and the explanation. It clears the marks.
-func (i *Item) Act(a action.Kind, needs Grant, why ...words.Message) {
+func (i *Item) Act(a action.Kind, needs Approval, why ...words.Message) {
 	i.Action = a
-	i.Needs = []Grant{needs}
+	i.Needs = []Approval{needs}
 	i.Marks = Marks{}
 	i.Explain(why...)
 }
@@ -302,9 +302,9 @@ func (i *Item) Skip(why ...words.Message) {
 func (i *Item) IsSkippedRemoval() bool { return i.Removal && i.Action == action.Noop }
 
 // Need adds an approval that the item needs.
-func (i *Item) Need(g Grant) {
-	if !slices.Contains(i.Needs, g) {
-		i.Needs = append(i.Needs, g)
+func (i *Item) Need(approval Approval) {
+	if !slices.Contains(i.Needs, approval) {
+		i.Needs = append(i.Needs, approval)
 	}
 }
 

@@ -18,7 +18,7 @@ import (
 // Serves stays.
 func (i *Item) LetsGo() bool {
 	isRetained := i.Removal && i.Action == action.Retain
-	followsAnswer := i.Serves != "" || slices.Contains(i.Needs, GrantLetGo)
+	followsAnswer := i.Serves != "" || slices.Contains(i.Needs, ApprovalLetGo)
 	return isRetained && followsAnswer
 }
 
@@ -28,7 +28,7 @@ func (i *Item) LosesDataByRemoval(hasData func(typ string) bool) bool {
 	if i.isUndeletable() {
 		return hasData(i.Type)
 	}
-	return i.Removal && i.Action != action.Retain && slices.Contains(i.Needs, GrantDataLoss)
+	return i.Removal && i.Action != action.Retain && slices.Contains(i.Needs, ApprovalDataLoss)
 }
 
 // isUndeletable reports whether a removal is blocked only because the object, which was read, cannot be deleted (S42).
@@ -152,10 +152,10 @@ func (i *Item) BecomeRetain(keeper *Item) {
 		Key: i.Key, Rev: i.Rev, Status: i.Status, DependsOn: i.DependsOn, InputHash: i.InputHash, Seen: i.Seen, ReadAt: i.ReadAt,
 		PolicyDelete: i.PolicyDelete, PolicyReplace: i.PolicyReplace}
 	if keeper == nil {
-		i.Act(action.Retain, GrantLetGo, words.StaysAsAsked.With())
+		i.Act(action.Retain, ApprovalLetGo, words.StaysAsAsked.With())
 	} else {
 		i.Serves = keeper.ID
-		i.Act(action.Retain, GrantChange, words.PartStays.With(keeper.ID))
+		i.Act(action.Retain, ApprovalChange, words.PartStays.With(keeper.ID))
 	}
 	i.Also(allows...)
 }

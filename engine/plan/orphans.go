@@ -107,7 +107,7 @@ func AllowAnswers(orphans []*CheckedOrphan, records []record.Record) {
 
 // WhyNotEmpty refuses the delete of an object that was reviewed as empty, given its latest count.
 func WhyNotEmpty(holds resource.DataCount) words.Message {
-	if holds.State == resource.HoldsUnknown {
+	if holds.State == resource.ContentsUnknown {
 		return words.NotCountedAgain.With(holds.Why)
 	}
 	return words.NoLongerEmpty.With()
@@ -130,7 +130,7 @@ func (o *CheckedOrphan) DeleteConsent() Consent {
 // retained address, and an empty bucket may redirect a domain.
 func (o *CheckedOrphan) isWorthless() bool {
 	isUnfinished := o.Kind == recovery.OrphanUnfinished || o.Kind == recovery.OrphanDeleting
-	isEmpty := o.Removal.Marks.IsEmpty && !o.Seen.Holds.MayBeWebsite
+	isEmpty := o.Removal.Marks.IsEmpty && !o.Seen.Contents.MayBeWebsite
 	return isUnfinished || isEmpty || o.Removal.Disposable || o.Removal.IsOrdinary()
 }
 
@@ -138,7 +138,7 @@ func (o *CheckedOrphan) isWorthless() bool {
 // delete then needs its name, however empty it is.
 func (o *CheckedOrphan) MayServeOthers() bool {
 	if o.Tombstone == nil {
-		return o.Removal != nil && o.Removal.Asks(GrantPresumed)
+		return o.Removal != nil && o.Removal.Asks(ApprovalPresumed)
 	}
 	mayBeCopy := o.Tombstone.Why == record.WhyNotChosen
 	mayServeCloudFormation := o.StackLeft || o.AddedInTrial

@@ -53,7 +53,7 @@ func hasThirdValue(r *record.Record, f diff.Field) bool {
 // newerPlans returns the plans that were made after p and have run, in the order of their runs. It has nil for a later
 // run whose plan the store no longer has.
 func (p *Plan) newerPlans(v record.View, runs []record.Run) (newer []*Plan, _ error) {
-	for _, run := range lists.Where(runs, func(e *record.Run) bool { return e.Plan != "" && e.Began.After(p.MadeAt) }) {
+	for _, run := range lists.Where(runs, func(run *record.Run) bool { return run.Plan != "" && run.Began.After(p.MadeAt) }) {
 		other, err := LoadUsable(v, run.Plan)
 		if err != nil {
 			return nil, err

@@ -35,8 +35,8 @@ func OutputsNow(g *template.Graph, records []record.Record, sealer value.Sealer)
 // the selected part would drop, stop exporting or set back. declared returns the result of OutputsNow.
 func (p *Plan) UndoneOutputs(selected *Plan, runs []record.Run, now time.Time, declared func() []Output) (names []string) {
 	// A run that seems to end in the future had another clock. If that run counted, a new plan would be refused too.
-	firstLater := slices.IndexFunc(runs, func(e record.Run) bool {
-		at := cmp.Or(e.Ended, e.Began) // A deploy that was killed in its clean-up has outputs, but no end.
+	firstLater := slices.IndexFunc(runs, func(run record.Run) bool {
+		at := cmp.Or(run.Ended, run.Began) // A deploy that was killed in its clean-up has outputs, but no end.
 		return at.After(p.MadeAt) && !at.After(now)
 	})
 	destroysAll := p.DestroysStack() && len(selected.Items) == len(p.Items)

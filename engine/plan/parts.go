@@ -28,7 +28,7 @@ func (p *Plan) WaitingParts(approved func(*Item) bool) map[*Item]bool {
 	if len(parts) == 0 {
 		return nil
 	}
-	holdsBack := map[string]bool{}
+	delays := map[string]bool{}
 	stays := map[string]bool{}
 	isLeftOut := map[*Item]bool{}
 	for _, it := range p.leftOut(approved) {
@@ -36,10 +36,10 @@ func (p *Plan) WaitingParts(approved func(*Item) bool) map[*Item]bool {
 	}
 	for i := range p.Items {
 		it := &p.Items[i]
-		awaitsDependent := it.Removal && slices.ContainsFunc(it.DependsOn, func(id string) bool { return holdsBack[id] })
+		awaitsDependent := it.Removal && slices.ContainsFunc(it.DependsOn, func(id string) bool { return delays[id] })
 		awaitsData := it.IsPart() && stays[it.Serves]
 		if isLeftOut[it] || awaitsDependent || awaitsData {
-			holdsBack[it.ID] = holdsBack[it.ID] || !it.IsPart()
+			delays[it.ID] = delays[it.ID] || !it.IsPart()
 			stays[it.ID] = stays[it.ID] || it.Removal
 		}
 	}

@@ -9,7 +9,9 @@ import (
 )
 
 func TestConsentToGoUnguardedCoversWhatThePlanShowed(t *testing.T) {
-	unguarded := func(a action.Kind) plan.Item { return plan.Item{Action: a, Needs: []plan.Grant{plan.GrantUnguarded}} }
+	unguarded := func(a action.Kind) plan.Item {
+		return plan.Item{Action: a, Needs: []plan.Approval{plan.ApprovalUnguarded}}
+	}
 	for name, c := range map[string]struct {
 		planned, later plan.Item
 		covered        bool
@@ -20,7 +22,7 @@ func TestConsentToGoUnguardedCoversWhatThePlanShowed(t *testing.T) {
 		"a create after a wait":      {plan.Item{Action: action.Wait}, unguarded(action.Create), true},
 		"an update that AWS refuses": {plan.Item{Action: action.Update}, unguarded(action.Replace), true},
 	} {
-		if covered := !slices.Contains(c.planned.Unshown(&c.later), plan.GrantUnguarded); covered != c.covered {
+		if covered := !slices.Contains(c.planned.Unshown(&c.later), plan.ApprovalUnguarded); covered != c.covered {
 			t.Errorf("%s: covered is %v", name, covered)
 		}
 	}

@@ -26,7 +26,7 @@ func CheckNotExporting(flags command.Flags, s *state.Stack) error {
 // CheckNotHandedOver refuses to roll back or redeploy runs[0] if one of the runs finished an export to CloudFormation.
 // Doing so would create every resource again.
 func CheckNotHandedOver(runs []record.Run) error {
-	if slices.ContainsFunc(runs, func(e record.Run) bool { return e.HandsOver() }) {
+	if slices.ContainsFunc(runs, func(run record.Run) bool { return run.HandsOver() }) {
 		return words.CFNExportSince.With(runs[0].ID).AsRefusal()
 	}
 	return nil

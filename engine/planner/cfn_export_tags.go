@@ -44,7 +44,7 @@ func lossOf(it *plan.Item, s *decide.Subject) loss {
 	if s == nil {
 		return loss{}
 	}
-	deletes := it.MayUse(plan.GrantDelete) || it.Action == action.Replace || it.MayBeReplaced()
+	deletes := it.MayUse(plan.ApprovalDelete) || it.Action == action.Replace || it.MayBeReplaced()
 	dropsRecord := it.Action == action.Delete || s.NoLongerOurs
 	updates := it.Action == action.Update && slices.ContainsFunc(it.Fields, diff.Field.Changes)
 	if !deletes && !updates && !dropsRecord {

@@ -16,7 +16,7 @@ func TestTheFingerprintCoversEverythingButTimes(t *testing.T) {
 	}{
 		"the plan's time":          {func(p *plan.Plan) { p.MadeAt = now.Add(time.Hour) }, true},
 		"a read's time":            {func(p *plan.Plan) { p.Items[1].ReadAt = now.Add(time.Hour) }, true},
-		"advice on approvals":      {func(p *plan.Plan) { p.Items[0].MayNeed = []plan.Grant{plan.GrantReplace} }, true},
+		"advice on approvals":      {func(p *plan.Plan) { p.Items[0].MayNeed = []plan.Approval{plan.ApprovalReplace} }, true},
 		"the old type's name":      {func(p *plan.Plan) { p.Items[0].OldType = "Old" }, true},
 		"an asset":                 {func(p *plan.Plan) { p.Template.Assets = map[string]string{"code": "00"} }, false},
 		"the stack":                {func(p *plan.Plan) { p.Stack.Name = "other" }, false},

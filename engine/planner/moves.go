@@ -73,7 +73,7 @@ func (m *maker) moveEnv() move.Env { return move.Env{Cloud: m.Env.Cloud, Sealer:
 
 // runsAfter returns the IDs of the runs that came after the given run.
 func runsAfter(runs []record.Run, id string) []string {
-	return pass.RunIDs(runs[slices.IndexFunc(runs, func(e record.Run) bool { return e.ID == id })+1:])
+	return pass.RunIDs(runs[slices.IndexFunc(runs, func(run record.Run) bool { return run.ID == id })+1:])
 }
 
 // movableStacks returns this stack followed by its neighbours, each with its stored records and runs.
@@ -121,7 +121,7 @@ func (m *maker) readPast(v record.View, s *move.Stack) (err error) {
 func departure(r *record.Record, to record.Address) plan.Item {
 	it := plan.Item{ID: r.ID, Type: r.Type, Gen: r.Gen, Rev: r.Rev, Status: r.Status, Physical: r.Physical, Key: r.Key,
 		Construct: r.Construct, Removal: true, MovesTo: to}
-	it.Act(action.Retain, plan.GrantChange, words.MovesOut.With(to))
+	it.Act(action.Retain, plan.ApprovalChange, words.MovesOut.With(to))
 	return it
 }
 

@@ -95,7 +95,7 @@ func noteAllowed(it *plan.Item, policy []exposure.Change) {
 // mayLoseData reports whether a removal deletes an object with data, or would if it were not blocked.
 func (m *maker) mayLoseData(it *plan.Item) bool {
 	if it.Action != action.Blocked {
-		return it.Asks(plan.GrantDataLoss)
+		return it.Asks(plan.ApprovalDataLoss)
 	}
 	p, isKnown := m.Env.Cloud.Provider(it.Type)
 	return isKnown && p.Schema().DataBearing && it.Intended() == action.Delete

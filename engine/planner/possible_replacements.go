@@ -20,7 +20,7 @@ func (m *maker) foreseeReplacement(it *plan.Item, s *decide.Subject) {
 		m.foreseeNewValue(it, s)
 	}
 	if it.Incomplete != "" && it.Action != action.Replace && it.CanRun() {
-		it.MayNeed = s.RemakeGrants()
+		it.MayNeed = s.RemakeApprovals()
 	}
 }
 
@@ -38,8 +38,8 @@ func (m *maker) foreseeNewValue(it *plan.Item, s *decide.Subject) {
 	if !replacement.CanRun() || !slices.ContainsFunc(it.Fields, mayMove) {
 		return
 	}
-	for _, g := range replacement.Needs {
-		it.Need(g)
+	for _, approval := range replacement.Needs {
+		it.Need(approval)
 	}
 	for _, why := range replacement.Unguarded {
 		it.AddUnguarded(why)

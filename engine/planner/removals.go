@@ -135,7 +135,7 @@ func (m *maker) remove(ctx context.Context, r *record.Record) (*plan.Item, *deci
 	it = decide.Decide(s)
 	it.DependsOn = waitsFor
 	it.OnlyOrders = users.onlyOrder
-	if successor := s.SupersededBy(); successor != "" && (it.MayUse(plan.GrantDelete) || it.Marks.Publishes) {
+	if successor := s.SupersededBy(); successor != "" && (it.MayUse(plan.ApprovalDelete) || it.Marks.Publishes) {
 		it.Superseded = true
 		// Until its successor exists, this is the last revision, so deleting it is treated as data loss (S25).
 		mayBeMissing := m.Rollback == nil || pass.CreatesObject(m.Decided[successor])

@@ -15,7 +15,7 @@ import (
 // This file brings retained resources back together with their data (S73). For example, a destroy retained a bucket and
 // its KMS key. The bucket is the "data" of a state.Group, and the key is a "member". The user deploys the stack again,
 // and takes the bucket over. With a new key, the app could not read the bucket's objects. So the old key returns too
-// (expectMembers), but only once the bucket's return is approved (order.HoldMembers).
+// (expectMembers), but only once the bucket's return is approved (order.AwaitReturningData).
 
 // offerRolledBack tells the decisions to take back the data, keys and jobs that a rollback has retained. Nobody removed
 // those resources from the template, so the corrected release means the same objects. An object whose name is in the
@@ -102,7 +102,7 @@ func (m *maker) expectMembers(groups []pass.DeclaredGroup) {
 		for _, member := range group.Members {
 			// Data that the template names keeps its own approval, as a named dead-letter queue does.
 			declared := m.Graph.Resource(member.ID)
-			if !declared.Schema.HoldsAppData() || !m.hasNameOf(declared, member) {
+			if !declared.Schema.ContainsAppData() || !m.hasNameOf(declared, member) {
 				m.History.Expect(member)
 			}
 		}

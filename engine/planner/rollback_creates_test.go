@@ -14,7 +14,7 @@ import (
 // S24: a retained object keeps its dependencies, transitively.
 func TestARetainedObjectsDependenciesAreNotRolledBack(t *testing.T) {
 	items := []plan.Item{{ID: "Kept", Action: action.Retain},
-		{ID: "Role", Action: action.Delete, DependsOn: []string{"Kept"}, Needs: []plan.Grant{plan.GrantDelete}},
+		{ID: "Role", Action: action.Delete, DependsOn: []string{"Kept"}, Needs: []plan.Approval{plan.ApprovalDelete}},
 		{ID: "Key", Action: action.Delete, DependsOn: []string{"Role"}}, {ID: "Free", Action: action.Delete}}
 	keepUsed(items, func(string) bool { return false }, func(_, _ record.Ref) bool { return true })
 	guard.BlockDependents(&pass.Draft{Plan: &plan.Plan{Items: items}})

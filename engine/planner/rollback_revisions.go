@@ -59,7 +59,7 @@ func (m *maker) guardLastingDrift(publication *plan.Item, schema *resource.Schem
 		for _, f := range m.Decided[id].Fields {
 			stays := f.Outside && !f.Changes() && f.ManagedBy == ""
 			if stays && schema.Copies.Includes(f.Path) {
-				publication.Need(plan.GrantOverwrite)
+				publication.Need(plan.ApprovalOverwrite)
 				publication.Also(words.RollbackPublishesDrift.With(id, f.Path))
 			}
 		}

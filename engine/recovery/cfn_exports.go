@@ -23,7 +23,7 @@ func ReadHandovers(v record.View) (all Handovers, _ error) {
 		if err := record.SkipDamaged(err); err != nil {
 			return nil, err
 		}
-		wasInCloudFormation := slices.ContainsFunc(runs, func(e record.Run) bool { return e.Verb == record.VerbExport || e.BeginsTrial() })
+		wasInCloudFormation := slices.ContainsFunc(runs, func(run record.Run) bool { return run.Verb == record.VerbExport || run.BeginsTrial() })
 		if !wasInCloudFormation {
 			continue
 		}

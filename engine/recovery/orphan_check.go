@@ -27,8 +27,8 @@ type OrphanCheck struct {
 	Unproven bool `json:"unproven,omitempty"`
 	// Duplicate qualifies verdict.OrphanFound: a request that got no answer made the object, beside the one that was recorded.
 	Duplicate bool `json:"duplicate,omitempty"`
-	// Holds is the count of the data in an object that is ours. The caller fills it in.
-	Holds resource.DataCount `json:"holds,omitzero"`
+	// Contents is the count of the data in an object that is ours. The caller fills it in.
+	Contents resource.DataCount `json:"holds,omitzero"`
 
 	// Whose qualifies verdict.OrphanAnother with the words that a recovery has for the same evidence, such as "maybe yours".
 	Whose string `json:"-"`

@@ -34,10 +34,10 @@ func anyVariable(string) bool { return true }
 
 // addTexts makes a template's texts public, and returns the texts from which it withheld something. It withholds the
 // private values, which a macro may have copied into the template, and the possible keys of a synthesized template.
-func (m *Mask) addTexts(texts template.Texts, private []string, mayHoldKey func(name string) bool) (withheld []string) {
+func (m *Mask) addTexts(texts template.Texts, private []string, mayContainKey func(name string) bool) (withheld []string) {
 	rest := texts.Others
 	for _, v := range texts.Variables {
-		if texts.Synthesized && mayHoldKey(v.Name) {
+		if texts.Synthesized && mayContainKey(v.Name) {
 			withheld = append(withheld, v.Text)
 		} else {
 			rest = append(rest, v.Text)

@@ -310,11 +310,11 @@ func (a *attempt) hasFailed() bool {
 
 // stoppedBetweenStacks reports whether the attempt never started some stack, although none was blocked or lacked an approval.
 func (a *attempt) stoppedBetweenStacks() bool {
-	isHeldBack := func(run *record.Run) bool {
+	isWaiting := func(run *record.Run) bool {
 		return run.Refused || (run.IsFinishedPart() && run.HasStoppedShort())
 	}
 	neverStarted := func(stack record.StackID) bool { return a.runIn(stack) == nil }
-	return slices.ContainsFunc(a.pending, neverStarted) && !slices.ContainsFunc(a.runs, isHeldBack)
+	return slices.ContainsFunc(a.pending, neverStarted) && !slices.ContainsFunc(a.runs, isWaiting)
 }
 
 // isPartialByChoice reports whether the attempt was meant to leave something out: it had a selection, or spared

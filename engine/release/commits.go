@@ -33,7 +33,7 @@ func ReadReversals(v record.View, stacks ...record.StackID) (map[string]*Reversa
 		if err != nil {
 			return nil, err
 		}
-		for _, rollback := range lists.Where(runs, func(e *record.Run) bool { return e.Of != "" }) {
+		for _, rollback := range lists.Where(runs, func(run *record.Run) bool { return run.Of != "" }) {
 			undone, target := indexOf(runs, rollback.Of), indexOf(runs, rollback.Basis.AsOf)
 			if undone < 0 || target < 0 {
 				continue

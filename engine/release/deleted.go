@@ -25,7 +25,7 @@ func DeletedBy(v record.View, stack record.StackID, ids []string) (map[string]bo
 		return nil, err
 	}
 	deleted := map[string]bool{}
-	for _, run := range lists.Filter(runs, func(e record.Run) bool { return slices.Contains(ids, e.ID) }) {
+	for _, run := range lists.Filter(runs, func(run record.Run) bool { return slices.Contains(ids, run.ID) }) {
 		p, err := plan.LoadUsable(v, run.Plan)
 		if err != nil {
 			return nil, err

@@ -33,7 +33,7 @@ func EarlierWorkOf(v record.View, run *record.Run) (EarlierWork, error) {
 	}
 	earlier := before(all, run)
 	if run.Verb != record.VerbDeploy {
-		undoesSameRun := func(e record.Run) bool { return e.Of != "" && e.Of == run.Of }
+		undoesSameRun := func(other record.Run) bool { return other.Of != "" && other.Of == run.Of }
 		return EarlierWork{RepeatsRollback: slices.ContainsFunc(earlier, undoesSameRun)}, nil
 	}
 	sinceWholeDeploy := earlier[record.LastWhole(all, len(earlier))+1:]
@@ -49,12 +49,12 @@ func EarlierWorkOf(v record.View, run *record.Run) (EarlierWork, error) {
 
 	var own, others []string
 	for i := target + 1; i < len(earlier); i++ {
-		e := &earlier[i]
-		deploysOrRecovers := e.Verb == record.VerbDeploy || e.Verb == record.VerbRecover
+		run := &earlier[i]
+		deploysOrRecovers := run.Verb == record.VerbDeploy || run.Verb == record.VerbRecover
 		if i >= firstAttempt && deploysOrRecovers {
-			own = append(own, e.ID)
+			own = append(own, run.ID)
 		} else {
-			others = append(others, e.ID)
+			others = append(others, run.ID)
 		}
 	}
 	return workOf(v, run.Stack, own, others)
@@ -98,20 +98,20 @@ func earlierAttempts(v record.View, runs []record.Run, run *record.Run) []record
 		return repeated
 	}
 	l := readLogOrOwnRuns(v, runs).including(run)
-	return lists.Filter(repeated, func(e record.Run) bool { return e.Release == nil || l.isInReleaseOf(run.ID, e.ID) })
+	return lists.Filter(repeated, func(other record.Run) bool { return other.Release == nil || l.isInReleaseOf(run.ID, other.ID) })
 }
 
 // repeatedBy returns the unfinished deploys of the same templates and parameters that came right before a run, the
 // latest first.
 func repeatedBy(runs []record.Run, run *record.Run) (tries []record.Run) {
-	for _, e := range slices.Backward(before(runs, run)) {
-		if e.Verb != record.VerbDeploy {
+	for _, other := range slices.Backward(before(runs, run)) {
+		if other.Verb != record.VerbDeploy {
 			continue
 		}
-		if !haveSameInputs(&e, run) || !e.HasStoppedShort() {
+		if !haveSameInputs(&other, run) || !other.HasStoppedShort() {
 			break
 		}
-		tries = append(tries, e)
+		tries = append(tries, other)
 	}
 	return tries
 }

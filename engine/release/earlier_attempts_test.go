@@ -10,9 +10,9 @@ import (
 func TestAStoppedDeployOfTheSameTemplatesIsAnEarlierTry(t *testing.T) {
 	t.Parallel()
 	of := func(source, size string) func(*record.Run) {
-		return func(e *record.Run) {
-			e.Basis.Source = source
-			e.Basis.Parameters = value.Map{"Size": value.Of(size)}
+		return func(run *record.Run) {
+			run.Basis.Source = source
+			run.Basis.Parameters = value.Map{"Size": value.Of(size)}
 		}
 	}
 	same := of("v2", "1")
@@ -34,7 +34,7 @@ func TestAStoppedDeployOfTheSameTemplatesIsAnEarlierTry(t *testing.T) {
 
 func TestADoubtLastsUntilACompleteDeploy(t *testing.T) {
 	t.Parallel()
-	withholding := func(e *record.Run) { e.Withheld = []record.Address{{Stack: "shop-db", ID: "Events"}} }
+	withholding := func(run *record.Run) { run.Withheld = []record.Address{{Stack: "shop-db", ID: "Events"}} }
 	good := deployed("good", "shop-db", 0, nil)
 	own := deployed("own", "shop-db", 4, nil, withholding)
 	other := deployed("other", "shop-web", 0, nil, withholding)

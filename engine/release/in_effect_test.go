@@ -11,8 +11,8 @@ import (
 func TestARollbackLeavesTheRestOfAReleaseStanding(t *testing.T) {
 	t.Parallel()
 	first, second, third := selecting("r1", "Db", "Web"), selecting("r2", "Db", "Web"), selecting("r3", "Db", "Web")
-	again := func(e *record.Run) { e.Basis.Source = "web2" }
-	changes := func(e *record.Run) { e.Counts = map[string]int{"done": 1} }
+	again := func(run *record.Run) { run.Basis.Source = "web2" }
+	changes := func(run *record.Run) { run.Counts = map[string]int{"done": 1} }
 	db2 := deployed("db2", "shop-db", 0, second, changes)
 	web2 := deployed("web2", "shop-web", 1, second)
 	for why, c := range map[string]struct {
@@ -30,7 +30,7 @@ func TestARollbackLeavesTheRestOfAReleaseStanding(t *testing.T) {
 	} {
 		h := inOrder(append([]record.Run{deployed("db1", "shop-db", 0, first), deployed("web1", "shop-web", 0, first)}, c.later...)...)
 		rollback := &plan.Plan{Stack: stack("shop-web"), RolledBackRun: h.runs[len(h.runs)-1].ID}
-		inDB := lists.Filter(NewRollbacks(h).StillInEffect(rollback), func(e record.Run) bool { return e.Stack.Name == "shop-db" })
+		inDB := lists.Filter(NewRollbacks(h).StillInEffect(rollback), func(run record.Run) bool { return run.Stack.Name == "shop-db" })
 		if got := ids(inDB); got != c.want {
 			t.Errorf("%s: got %q, want %q", why, got, c.want)
 		}

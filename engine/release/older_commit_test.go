@@ -36,7 +36,7 @@ func TestOvertakenBy(t *testing.T) {
 	hotfix := func(run *record.Run) { run.Only = []string{"Api"} }
 	asOf := func(id string) option { return func(run *record.Run) { run.Basis.AsOf = id } }
 	keeps := func(id string) option {
-		return func(run *record.Run) { run.Basis.Layers = map[string]string{"Api": id} }
+		return func(run *record.Run) { run.Basis.Overlays = map[string]string{"Api": id} }
 	}
 	hasStarted := func(run *record.Run) { run.Basis.StartsHold = true }
 	ends := func(id string) option { return func(run *record.Run) { run.Basis.EndsHolds = []string{id} } }

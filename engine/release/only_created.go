@@ -19,7 +19,7 @@ import (
 // It returns false if a journal is unreadable, because the result only chooses a message.
 func onlyCreated(v record.View, runs []record.Run) bool {
 	createdAny := false
-	for _, ofStack := range lists.GroupBy(runs, func(e record.Run) record.StackID { return e.Stack }) {
+	for _, ofStack := range lists.GroupBy(runs, func(run record.Run) record.StackID { return run.Stack }) {
 		steps, err := v.Steps(ofStack[0].Stack, 0, 0)
 		if err != nil {
 			return false
@@ -44,7 +44,7 @@ func (l *deployLog) withStackRollbacks(refusal error, flags command.Flags, attem
 	var lines []string
 	for _, stack := range slices.Backward(stacksOf(attempts)) {
 		s := l.partOf(attempts, stack)
-		isHotfix := func(e *record.Run) bool { return e.WentLive() && !isAfterAll(e, attempts) }
+		isHotfix := func(run *record.Run) bool { return run.WentLive() && !isAfterAll(run, attempts) }
 		if s == nil || !l.isInEffect(attempts, stack) || slices.ContainsFunc(l.deploysAfter(attempts, stack), isHotfix) {
 			continue
 		}

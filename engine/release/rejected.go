@@ -29,7 +29,7 @@ func UnappliedRollback(v record.View, runs []record.Run, target string) (back co
 	if r == nil {
 		return back, false
 	}
-	wasOfRelease := slices.ContainsFunc(r.rollbacks, func(e *record.Run) bool { return e.Release.IsRollback() })
+	wasOfRelease := slices.ContainsFunc(r.rollbacks, func(run *record.Run) bool { return run.Release.IsRollback() })
 	own := l.attemptOf[runs[r.at].ID]
 	// After a later deploy, the release's rollback is refused in favour of that deploy's, which leads back here.
 	isSuperseded := own != nil && len(l.laterDeploys(l.releaseOf(own))) > 0
@@ -49,9 +49,9 @@ func (l *deployLog) rejectionOf(runs []record.Run, target string) *triedRollback
 		return nil
 	}
 	deployed := &runs[at]
-	isRefusedRollback := func(e *record.Run) bool { return e.Of == deployed.ID && e.Refused && len(e.Only) == 0 }
+	isRefusedRollback := func(run *record.Run) bool { return run.Of == deployed.ID && run.Refused && len(run.Only) == 0 }
 	rollbacks := slices.Concat(lists.Where(runs[at:], isRefusedRollback), l.releaseRollbacksOf(deployed))
-	rollbacks = slices.DeleteFunc(rollbacks, func(e *record.Run) bool { return l.isConfirmedAfter(deployed, e) })
+	rollbacks = slices.DeleteFunc(rollbacks, func(run *record.Run) bool { return l.isConfirmedAfter(deployed, run) })
 	if len(rollbacks) == 0 {
 		return nil
 	}
@@ -64,7 +64,7 @@ func (l *deployLog) rejectionOf(runs []record.Run, target string) *triedRollback
 
 // hasRunBefore reports whether one of the rollbacks was not refused, and began before a run.
 func (r *triedRollback) hasRunBefore(run *record.Run) bool {
-	return slices.ContainsFunc(r.rollbacks, func(e *record.Run) bool { return !e.Refused && e.Began.Before(run.Began) })
+	return slices.ContainsFunc(r.rollbacks, func(other *record.Run) bool { return !other.Refused && other.Began.Before(run.Began) })
 }
 
 // releaseRollbacksOf returns the runs, in any stack, that were to roll back a deploy's whole release, or its stage.
@@ -73,11 +73,11 @@ func (l *deployLog) releaseRollbacksOf(deployed *record.Run) (rollbacks []*recor
 		return nil
 	}
 	stage := StageOf(l.view, deployed.Stack)
-	undoesRelease := func(e *record.Run) bool {
-		if !e.Release.UndoesStage(stage) || e.Began.Before(deployed.Began) {
+	undoesRelease := func(run *record.Run) bool {
+		if !run.Release.UndoesStage(stage) || run.Began.Before(deployed.Began) {
 			return false
 		}
-		undone := cmp.Or(l.attemptOf[e.Release.Undoes], l.attemptOf[e.Of])
+		undone := cmp.Or(l.attemptOf[run.Release.Undoes], l.attemptOf[run.Of])
 		return undone != nil && slices.Contains(l.releaseOf(undone), l.attemptOf[deployed.ID])
 	}
 	for _, runs := range l.runs {

@@ -12,7 +12,7 @@ import (
 // S24
 func TestAReleaseRollbackThatMissedAStackIsFound(t *testing.T) {
 	type runs = []record.Run
-	changes := func(e *record.Run) { e.Counts = map[string]int{string(event.Done): 1} }
+	changes := func(run *record.Run) { run.Counts = map[string]int{string(event.Done): 1} }
 	bad := ofApp("r1", dbStack, webStack)
 	released := runs{deployed("db0", dbStack, 0, ofApp("r0")), deployed("web0", webStack, 0, ofApp("r0")),
 		deployed("db1", dbStack, 0, bad, changes), deployed("web1", webStack, 0, bad, changes)}
@@ -35,7 +35,7 @@ func TestAReleaseRollbackThatMissedAStackIsFound(t *testing.T) {
 		{"a later release", runs{ofRelease, next}, "db2", false, false},
 	} {
 		h := inOrder(slices.Concat(released, c.runs)...)
-		own := lists.Filter(h.runs, func(e record.Run) bool { return e.Stack.Name == dbStack })
+		own := lists.Filter(h.runs, func(run record.Run) bool { return run.Stack.Name == dbStack })
 		back, found := UnappliedRollback(h, own, c.target)
 		if found != c.want || back.Release != c.whole {
 			t.Errorf("%s: got %v, %v", c.name, back.Args(), found)

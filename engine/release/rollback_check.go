@@ -23,7 +23,7 @@ func MayRollBack(v record.View, stack record.StackID, runs []record.Run, run str
 // MissedRollback returns a stack's last deploy if that deploy has failed, and its changes are still in service although it asked for
 // an automatic rollback. Otherwise it returns nil. A rollback that is refused stores no run.
 func MissedRollback(v record.View, runs []record.Run) *record.Run {
-	last := newestMatch(runs, func(e *record.Run) bool { return ranPlan(e) && !e.Refused })
+	last := newestMatch(runs, func(run *record.Run) bool { return ranPlan(run) && !run.Refused })
 	if last == nil {
 		return nil
 	}

@@ -19,9 +19,9 @@ type StackChoice struct {
 	plan.Entry // without the resources that --only omits
 	Approved   func(*plan.Item) bool
 	// Sent has the approvals of the rows that the terminal UI sends, which wait for no earlier stack. It may be nil.
-	Sent plan.Grants
-	// HoldsUp reports whether later stacks wait for an item that does not run.
-	HoldsUp func(*plan.Item) bool
+	Sent plan.Approvals
+	// Delays reports whether later stacks wait for an item that does not run.
+	Delays func(*plan.Item) bool
 	// Declined has the logical IDs that the user has unticked.
 	Declined map[string]bool
 }
@@ -37,7 +37,7 @@ type rollbackChoice struct {
 func (c rollbackChoice) obstacles() map[*plan.Item]*plan.Item {
 	obstacles := map[*plan.Item]*plan.Item{}
 	var lacking *plan.Item // keeps a resource from coming back, without which this or an earlier stack does not start
-	var holdUp *plan.Item  // leaves an earlier stack unfinished
+	var delay *plan.Item   // leaves an earlier stack unfinished
 	for i, s := range c.stacks {
 		for _, earlier := range c.stacks[:i] {
 			for _, needed := range RecreatedFor(earlier.Plan, s.Plan) {
@@ -49,12 +49,12 @@ func (c rollbackChoice) obstacles() map[*plan.Item]*plan.Item {
 		for _, it := range changes {
 			obstacles[it] = cmp.Or(obstacleIn(selection, it), lacking)
 			if s.Sent[it.ID] == nil {
-				obstacles[it] = cmp.Or(obstacles[it], holdUp)
+				obstacles[it] = cmp.Or(obstacles[it], delay)
 			}
 		}
-		for _, it := range lists.Filter(changes, s.HoldsUp) {
+		for _, it := range lists.Filter(changes, s.Delays) {
 			if cause := obstacles[it]; cause != nil && !s.Declined[cause.ID] {
-				holdUp = cmp.Or(holdUp, cause)
+				delay = cmp.Or(delay, cause)
 			}
 		}
 	}

@@ -61,8 +61,8 @@ func inRollbackOrder(v record.View, deployed []*StackRollback) ([]*StackRollback
 // releaseReadsFrom reports whether one of the stack's deploys since the target has read a value of another stack.
 func (s *StackRollback) releaseReadsFrom(producer *StackRollback) bool {
 	isFromIt := func(a resource.Answered) bool { return producerOf(s.Stack, a) == producer.Stack }
-	return slices.ContainsFunc(s.since, func(e record.Run) bool {
-		return e.Verb == record.VerbDeploy && slices.ContainsFunc(e.Basis.Answers, isFromIt)
+	return slices.ContainsFunc(s.since, func(run record.Run) bool {
+		return run.Verb == record.VerbDeploy && slices.ContainsFunc(run.Basis.Answers, isFromIt)
 	})
 }
 
@@ -134,11 +134,11 @@ func RecordedParameter(records []record.Record, parameter resource.Parameter) (v
 // the same after a partial rollback, so a repeated command keeps its order.
 func (s *StackRollback) hasChangedOutput(q resource.Lookup) bool {
 	was := outputOf(s.target, q)
-	return slices.ContainsFunc(s.since, func(e record.Run) bool {
-		if e.Outputs == nil {
-			return slices.Contains(e.StaleOutputs, was.Name)
+	return slices.ContainsFunc(s.since, func(run record.Run) bool {
+		if run.Outputs == nil {
+			return slices.Contains(run.StaleOutputs, was.Name)
 		}
-		return !value.Equal(outputOf(&e, q).Value, was.Value)
+		return !value.Equal(outputOf(&run, q).Value, was.Value)
 	})
 }
 
@@ -154,8 +154,8 @@ func RunThatChangedOutput(v record.View, run *record.Run, present resource.Answe
 	if producer == nil || producer.IsAdded() || HasOutput(producer.target, present) {
 		return "", nil
 	}
-	hasSetIt := func(e record.Run) bool {
-		return slices.Contains(attempts, l.attemptOf[e.ID]) && HasOutput(&e, present)
+	hasSetIt := func(run record.Run) bool {
+		return slices.Contains(attempts, l.attemptOf[run.ID]) && HasOutput(&run, present)
 	}
 	if !slices.ContainsFunc(producer.since, hasSetIt) {
 		return "", nil

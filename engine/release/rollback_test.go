@@ -37,7 +37,7 @@ func ofApp(id string, pending ...string) *record.Command {
 }
 
 func withSource(digest string) func(*record.Run) {
-	return func(e *record.Run) { e.Basis.Source = digest }
+	return func(run *record.Run) { run.Basis.Source = digest }
 }
 
 func returning(id, name, undone, target string) record.Run {
@@ -65,7 +65,7 @@ func TestARollbackSelectsAllAttemptsOfItsRelease(t *testing.T) {
 	next := deployed("next", webStack, 0, ofApp("r3"))
 	webHotfix := deployed("hotfix", webStack, 0, selecting("h", "Web"))
 	dbHotfix := deployed("hotfix", dbStack, 0, selecting("h", "Db"))
-	leavesDelete := func(e *record.Run) { e.CleanUpLeft = true }
+	leavesDelete := func(run *record.Run) { run.CleanUpLeft = true }
 	superseded := string(words.ReleaseSuperseded)
 	for _, c := range []struct {
 		name      string
@@ -103,13 +103,13 @@ func TestARollbackSelectsAllAttemptsOfItsRelease(t *testing.T) {
 // S62
 func TestAProducerGoesFirstOnlyIfItHasChangedWhatWasRead(t *testing.T) {
 	exports := func(name, text string) func(*record.Run) {
-		return func(e *record.Run) {
-			e.Outputs = []record.Output{{Name: name, Export: name, Value: value.Of(text)}}
+		return func(run *record.Run) {
+			run.Outputs = []record.Output{{Name: name, Export: name, Value: value.Of(text)}}
 		}
 	}
 	for _, q := range []resource.Lookup{{Kind: resource.LookupExport, Name: "Arn"}, {Kind: resource.LookupOutput, Name: dbStack, Output: "Arn"}} {
-		reads := func(e *record.Run) {
-			e.Basis.Answers = []resource.Answered{{Lookup: q, Answer: resource.Answer{Value: value.Of("old"), From: dbStack}}}
+		reads := func(run *record.Run) {
+			run.Basis.Answers = []resource.Answered{{Lookup: q, Answer: resource.Answer{Value: value.Of("old"), From: dbStack}}}
 		}
 		for _, c := range []struct{ name, text, want string }{{"Arn", "old", "web1 db1"}, {"Arn", "new", "db1 web1"}, {"Other", "old", "db1 web1"}} {
 			h := inOrder(deployed("db0", dbStack, 0, ofApp("r0"), exports("Arn", "old")), deployed("web0", webStack, 0, ofApp("r0"), reads),
@@ -131,13 +131,13 @@ func TestAStackStaysInItsAppAfterARollback(t *testing.T) {
 // S24
 func TestADeployWithBlockedDeletesIsUndoneOnlyWithItsRerun(t *testing.T) {
 	type runs = []record.Run
-	keepsTable := func(e *record.Run) {
-		e.DeletesBlocked = true
-		e.Counts = map[string]int{"done": 1, "blocked": 1}
+	keepsTable := func(run *record.Run) {
+		run.DeletesBlocked = true
+		run.Counts = map[string]int{"done": 1, "blocked": 1}
 	}
 	reads := func(image string) func(*record.Run) {
-		return func(e *record.Run) {
-			e.Basis.Answers = []resource.Answered{{Answer: resource.Answer{Value: value.Of(image)}}}
+		return func(run *record.Run) {
+			run.Basis.Answers = []resource.Answered{{Answer: resource.Answer{Value: value.Of(image)}}}
 		}
 	}
 	earlier := runs{deployed("db0", dbStack, 0, ofApp("r0")), deployed("web0", webStack, 0, ofApp("r0")),

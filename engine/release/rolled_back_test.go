@@ -10,18 +10,18 @@ import (
 
 // release returns a deploy of the commit with the same name.
 func release(id string, edits ...func(*record.Run)) record.Run {
-	ofCommit := func(e *record.Run) {
-		e.Basis.Checkout = record.Checkout{Head: id, BaseTree: id}
-		e.Unapplied = []string{}
+	ofCommit := func(run *record.Run) {
+		run.Basis.Checkout = record.Checkout{Head: id, BaseTree: id}
+		run.Unapplied = []string{}
 	}
 	return deployed(id, dbStack, 0, nil, append([]func(*record.Run){ofCommit}, edits...)...)
 }
 
-func refusedEarly(e *record.Run) { e.Refused = true }
+func refusedEarly(run *record.Run) { run.Refused = true }
 
-func endingHold(e *record.Run) { e.Basis.EndsHolds = []string{"bad"} }
+func endingHold(run *record.Run) { run.Basis.EndsHolds = []string{"bad"} }
 
-func havingFix(e *record.Run) { e.Basis.HasFixes = []string{"bad"} }
+func havingFix(run *record.Run) { run.Basis.HasFixes = []string{"bad"} }
 
 // afterRollback returns the runs of a stack whose releases "bad" and "worse" were rolled back, and the rejection.
 func afterRollback(later ...record.Run) ([]record.Run, *Rejection) {
@@ -35,9 +35,9 @@ func afterRollback(later ...record.Run) ([]record.Run, *Rejection) {
 // S97
 func TestOnlySomeDeploysEndAHoldOrVouchForItsFix(t *testing.T) {
 	asOf := func(run string, only ...string) func(*record.Run) {
-		return func(e *record.Run) { e.Basis.AsOf, e.Only = run, only }
+		return func(other *record.Run) { other.Basis.AsOf, other.Only = run, only }
 	}
-	withoutGit := func(e *record.Run) { e.Basis.Checkout = record.Checkout{} }
+	withoutGit := func(run *record.Run) { run.Basis.Checkout = record.Checkout{} }
 	for name, c := range map[string]struct {
 		later   []record.Run
 		withFix []string // the first has ended the hold
@@ -53,7 +53,7 @@ func TestOnlySomeDeploysEndAHoldOrVouchForItsFix(t *testing.T) {
 		"a fix of an earlier hold": {[]record.Run{release("next", havingFix)}, nil},
 	} {
 		_, r := afterRollback(c.later...)
-		withFix := lists.Map(r.WithFix, func(e *record.Run) string { return e.ID })
+		withFix := lists.Map(r.WithFix, func(run *record.Run) string { return run.ID })
 		isEndedRight := (r.EndedBy == nil && c.withFix == nil) || (r.EndedBy != nil && slices.Index(c.withFix, r.EndedBy.ID) == 0)
 		if !slices.Equal(withFix, c.withFix) || !isEndedRight {
 			t.Errorf("%s: %v have the fix, want %v", name, withFix, c.withFix)
@@ -76,7 +76,7 @@ func TestAsOfIsHeldUnlessItsRunIsEarlierOrTheReleaseItself(t *testing.T) {
 
 // S97
 func TestARollbackRejectsEachCommitThatItHasUndone(t *testing.T) {
-	sameCommit := func(e *record.Run) { e.Basis.Checkout.Head = "worse" }
+	sameCommit := func(run *record.Run) { run.Basis.Checkout.Head = "worse" }
 	for name, c := range map[string]struct {
 		later []record.Run
 		want  []string

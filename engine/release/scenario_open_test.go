@@ -16,9 +16,9 @@ func (s *store) openWork() *release.OpenWork {
 }
 
 func only(ids ...string) option {
-	return func(e *record.Run) {
-		alone(e)
-		e.Only = ids
+	return func(run *record.Run) {
+		alone(run)
+		run.Only = ids
 	}
 }
 
@@ -37,13 +37,13 @@ func repeated(times int, stack record.StackID, options ...option) entry {
 }
 
 func undoes(run string) option {
-	return func(e *record.Run) {
-		e.Request = nil
-		e.Release.Undoes = run
+	return func(other *record.Run) {
+		other.Request = nil
+		other.Release.Undoes = run
 	}
 }
 
-func limitedCommand(e *record.Run) { e.Request.Only = []string{"db:Table"} }
+func limitedCommand(run *record.Run) { run.Request.Only = []string{"db:Table"} }
 
 func TestARunStaysOpenUntilItsWorkIsDoneOrGivenUp(t *testing.T) {
 	open := func(s *store) string { return strings.Join(lists.Map(s.openWork().RunsOf(web), idOf), " ") }
@@ -103,7 +103,7 @@ func TestAStackWaitsUntilItIsReachedOrItsCommandIsGivenUp(t *testing.T) {
 	when("it has rolled itself back", "db2", changing("db2", failed, rollsBackOnFailure),
 		rollback("db2back", "db2", "db1", webPending))
 	when("the other stack is destroyed", "", deploy("db3", alone, verb(record.VerbDestroy)))
-	when("the app no longer has it", "", deploy("db3", alone, func(e *record.Run) { e.Basis.AppStacks = []string{"db"} }))
+	when("the app no longer has it", "", deploy("db3", alone, func(run *record.Run) { run.Basis.AppStacks = []string{"db"} }))
 	when("the other stack was deployed four times", "db2", repeated(4, db, alone))
 	when("the other stack was deployed five times", "", repeated(5, db, alone))
 	when("the command had --only", "", changing("db2", limitedCommand), deploy("web3", only("Api")))

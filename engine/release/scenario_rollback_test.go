@@ -37,7 +37,7 @@ func TestAReleaseIsNotRolledBackUnderADeployThatReliesOnIt(t *testing.T) {
 	when("the same templates change nothing", "db2", deploy("db3", source("db2"), nothingDone))
 	when("the same templates change something", superseded, deploy("db3", source("db2")))
 	when("the same templates fail", superseded, deploy("db3", source("db2"), nothingDone, failed))
-	onlyTable := func(e *record.Run) { e.Only = []string{"Table"} }
+	onlyTable := func(run *record.Run) { run.Only = []string{"Table"} }
 	when("a hotfix follows", "db2", deploy("db3", onlyTable))
 	when("that hotfix fails", "db2", deploy("db3", onlyTable, failed))
 	when("a hotfix reads the release's output", "web3 db2", deploy("web3", imports("v2"), onlyTable))
@@ -63,13 +63,13 @@ func TestAReleaseIsNotRolledBackUnderADeployThatReliesOnIt(t *testing.T) {
 
 // S24
 func TestAHotfixJoinsAFailedReleaseOnlyIfItMendsTheFailure(t *testing.T) {
-	when := rule(t, rollbackOf("web3"), deploy("db2"), deploy("web2", failed, func(e *record.Run) {
-		e.Problems = []record.Problem{{ID: "Api", Result: string(event.Failed)}}
+	when := rule(t, rollbackOf("web3"), deploy("db2"), deploy("web2", failed, func(run *record.Run) {
+		run.Problems = []record.Problem{{ID: "Api", Result: string(event.Failed)}}
 	}))
 	hotfix := func(id, unapplied string) entry {
-		return deploy("web3", func(e *record.Run) {
-			e.Only = []string{id}
-			e.Unapplied = []string{unapplied}
+		return deploy("web3", func(run *record.Run) {
+			run.Only = []string{id}
+			run.Unapplied = []string{unapplied}
 		})
 	}
 	when("it deploys the resource that failed", "web2 db2", hotfix("Api", "Jobs"))
@@ -78,8 +78,8 @@ func TestAHotfixJoinsAFailedReleaseOnlyIfItMendsTheFailure(t *testing.T) {
 
 // S24
 func TestAKilledHotfixThatWasResumedIsNoPartOfTheNextRelease(t *testing.T) {
-	killed := func(e *record.Run) { e.Ended = time.Time{} }
-	onlyQueue := func(e *record.Run) { e.Only = []string{"Queue"} }
+	killed := func(run *record.Run) { run.Ended = time.Time{} }
+	onlyQueue := func(run *record.Run) { run.Only = []string{"Queue"} }
 	when := rule(t, rollbackOf("db4"), deploy("db2", onlyTable, killed))
 	when("the same selection was deployed again", "db4", deploy("db3", source("db2"), onlyTable), deploy("db4"))
 	when("another resource was deployed", "db2", deploy("db3", source("db2"), onlyQueue), deploy("db4"))
@@ -88,9 +88,9 @@ func TestAKilledHotfixThatWasResumedIsNoPartOfTheNextRelease(t *testing.T) {
 // S24
 func TestARunOfOneStageNamesTheSameReleaseInAnother(t *testing.T) {
 	inStage := func(stage string) option {
-		return func(e *record.Run) {
-			e.Template = "cdk.out/assembly-" + stage + "/template.json"
-			e.Basis.CDK.Stack = e.Stack.Name
+		return func(run *record.Run) {
+			run.Template = "cdk.out/assembly-" + stage + "/template.json"
+			run.Basis.CDK.Stack = run.Stack.Name
 		}
 	}
 	dev, prod := inStage("Dev"), inStage("Prod")
@@ -126,11 +126,11 @@ func TestOnlyAnUnappliedRollbackOfAWholeDeployRejectsIt(t *testing.T) {
 	}, deploy("db2"))
 	when("its rollback was refused", true, rollback("db3", "db2", "db1", refused))
 	when("that rollback had --only", false,
-		rollback("db3", "db2", "db1", refused, func(e *record.Run) { e.Only = []string{"Table"} }))
+		rollback("db3", "db2", "db1", refused, func(run *record.Run) { run.Only = []string{"Table"} }))
 	when("the next deploy was refused", false, deploy("db3", refused))
 	when("its rollback has run", false, rollback("db3", "db2", "db1", noRelease))
 
-	ofRelease := func(run string) option { return func(e *record.Run) { e.Release.Undoes = run } }
+	ofRelease := func(run string) option { return func(other *record.Run) { other.Release.Undoes = run } }
 	when("its release was rolled back in the other stack", true, deploy("web2"),
 		rollback("web3", "web2", "web1", ofRelease("web2")))
 	when("that release had no change for this stack", false, changing("db2", nothingDone), deploy("web2"),
@@ -144,7 +144,7 @@ func TestOnlyAnUnappliedRollbackOfAWholeDeployRejectsIt(t *testing.T) {
 // S24
 func TestAStackThatNeverStartedJoinsTheReleaseOnlyWithItsRetry(t *testing.T) {
 	commit := func(id string, dirty bool) option {
-		return func(e *record.Run) { e.Basis.Git = record.Git{Commit: id, Dirty: dirty} }
+		return func(run *record.Run) { run.Basis.Git = record.Git{Commit: id, Dirty: dirty} }
 	}
 	superseded := string(words.ReleaseSuperseded)
 	when := rule(t, rollbackOf("db2"))
@@ -165,9 +165,9 @@ func TestAStackThatNeverStartedJoinsTheReleaseOnlyWithItsRetry(t *testing.T) {
 
 // S24
 func TestARollbackSkipsOnlyTheDeploysThatItsRunRepeats(t *testing.T) {
-	deletesBlocked := func(e *record.Run) {
-		e.Exit = 4
-		e.DeletesBlocked = true
+	deletesBlocked := func(run *record.Run) {
+		run.Exit = 4
+		run.DeletesBlocked = true
 	}
 	when := rule(t, func(s *store) string {
 		runs := s.of(db)
@@ -178,8 +178,8 @@ func TestARollbackSkipsOnlyTheDeploysThatItsRunRepeats(t *testing.T) {
 		return runs[target].ID
 	})
 	readsImage := func(id string) option {
-		return func(e *record.Run) {
-			e.Basis.Answers = []resource.Answered{
+		return func(run *record.Run) {
+			run.Basis.Answers = []resource.Answered{
 				answer(resource.Lookup{Kind: resource.LookupParameter, Name: "/image"}, "", id),
 				answer(resource.Lookup{Kind: resource.LookupParameter, Name: "/size"}, "", "large"),
 			}
@@ -191,7 +191,7 @@ func TestARollbackSkipsOnlyTheDeploysThatItsRunRepeats(t *testing.T) {
 	when("it repeats a deploy that was killed in its clean-up", "db1", deploy("db3", killedInCleanUp), repeat)
 	when("it follows such a deploy with other templates", "db3", deploy("db3", killedInCleanUp), deploy("db4"))
 	when("it repeats the first deploy", "", withoutFirstDeploy(db), blocked, repeat)
-	otherCommit := func(e *record.Run) { e.Basis.Git.Commit = "b" }
+	otherCommit := func(run *record.Run) { run.Basis.Git.Commit = "b" }
 	committed := deploy("db4", source("db3"), otherCommit)
 	deletesRoute := func(s *store) {
 		s.steps = append(s.steps, record.Step{
@@ -282,7 +282,7 @@ func TestStatusFindsAFailedDeployThatMissedItsRollback(t *testing.T) {
 	when("the deploy asked for none", "", deploy("db2", failed))
 	when("the request is unknown", "", deploy("db2", failed, noRequest))
 	when("only its clean-up has failed", "", deploy("db2", cleanUpFailed, rollsBackOnFailure))
-	when("it was interrupted", "", deploy("db2", rollsBackOnFailure, func(e *record.Run) { e.Exit = 130 }))
+	when("it was interrupted", "", deploy("db2", rollsBackOnFailure, func(run *record.Run) { run.Exit = 130 }))
 	when("it has changed nothing", "", missed, changing("db2", nothingDone))
 	when("an earlier attempt has changed something", "db3", recorded(record.Record{Stack: db, ID: "Table"}),
 		deploy("db2", failed), called("Table", "before"),
@@ -331,7 +331,7 @@ func TestStatusFindsTheStackThatStillHasAnUndoneRelease(t *testing.T) {
 	when("a deploy was refused after the rollback", "db2", back, deploy("web4", refused))
 	when("a later deploy has failed here", "", back, deploy("db4", failed))
 	when("this stack has failed instead", "db2", back, changing("db2", failed),
-		changing("web2", func(e *record.Run) { e.Exit = 0 }))
+		changing("web2", func(run *record.Run) { run.Exit = 0 }))
 	when("the other stack had no request", "", back, changing("web2", noRequest))
 	when("the app has an undeployed stack", "db2", back, changing("db2", withNewStack), changing("web2", withNewStack))
 	when("the release has created this stack", "db2", back, withoutFirstDeploy(db), createdBy("db2", record.ByCreate))
@@ -343,7 +343,7 @@ func TestStatusFindsTheStackThatStillHasAnUndoneRelease(t *testing.T) {
 	retryBack := rollback("web4", "web3", "web1")
 	when("a retry is rolled back", "db2", retry(), retryBack)
 	when("the retry had other flags", "",
-		retry(func(e *record.Run) { e.Request.Parameters = []string{"db:Size=2"} }), retryBack)
+		retry(func(run *record.Run) { run.Request.Parameters = []string{"db:Size=2"} }), retryBack)
 	when("the first attempt's flags are unknown", "", changing("web2", noRequest), retry(), retryBack)
 	when("a rollback undoes two releases", "db2", deploy("web3", failed), retryBack,
 		func(s *store) { s.plans["web4"].Undone = []string{"web2", "web3"} })
@@ -354,7 +354,7 @@ func TestEqualTemplatesDoNotJoinAnEarlierReleaseToARollback(t *testing.T) {
 	when := rule(t, func(s *store) string { return release.NewRollbacks(s).UndoneReleaseRun(db, s.of(db)) }, deploy("db2"))
 	rest := deploy("web3", source("web2"))
 	back := rollback("web4", "web3", "web2")
-	only := func(e *record.Run) { e.Only = []string{"Cart"} }
+	only := func(run *record.Run) { run.Only = []string{"Cart"} }
 	when("a row was unticked", "", deploy("web2", unticked), rest, back)
 	when("--only has left its edit unpublished", "", deploy("web2", heldBack, only), rest, back)
 	when("--only has succeeded", "", deploy("web2", only), rest, back)
@@ -362,14 +362,14 @@ func TestEqualTemplatesDoNotJoinAnEarlierReleaseToARollback(t *testing.T) {
 }
 
 // heldBack makes a deploy leave out a change, although nothing fails.
-func heldBack(e *record.Run) {
-	e.Exit = record.ExitBlocked
-	e.ChangesLeft = true
+func heldBack(run *record.Run) {
+	run.Exit = record.ExitBlocked
+	run.ChangesLeft = true
 }
 
-func unticked(e *record.Run) {
-	heldBack(e)
-	e.Unticked = true
+func unticked(run *record.Run) {
+	heldBack(run)
+	run.Unticked = true
 }
 
-func withNewStack(e *record.Run) { e.Basis.AppStacks = []string{"db", "web", "new"} }
+func withNewStack(run *record.Run) { run.Basis.AppStacks = []string{"db", "web", "new"} }

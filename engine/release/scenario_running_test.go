@@ -13,11 +13,11 @@ func (s *store) running(stack record.StackID) release.Running {
 	return invariant.Must(release.ReadRunning(s, stack))[stack]
 }
 
-func ofCommit(id string) option { return func(e *record.Run) { e.Basis.Git.Commit = id } }
+func ofCommit(id string) option { return func(run *record.Run) { run.Basis.Git.Commit = id } }
 
 func TestAStackRunsTheLastCommitThatItWasFoundToMatch(t *testing.T) {
-	webHasChanges := func(e *record.Run) { e.Release.Stacks[1].HasChanges = true }
-	webHasCleanUp := func(e *record.Run) { e.Release.Stacks[1].CleanUp = "digest" }
+	webHasChanges := func(run *record.Run) { run.Release.Stacks[1].HasChanges = true }
+	webHasCleanUp := func(run *record.Run) { run.Release.Stacks[1].CleanUp = "digest" }
 	when := rule(t, func(s *store) string { return s.running(web).Git().Commit },
 		changing("web1", ofCommit("one")), deploy("db2", ofCommit("two")))
 	when("the deploy found it unchanged", "two")
@@ -41,7 +41,7 @@ func TestOnlyAChosenPartOfACommitIsAHotfix(t *testing.T) {
 func TestAHotfixIsLiveUntilARollbackTakesItBack(t *testing.T) {
 	when := rule(t, func(s *store) string { return strings.Join(s.running(db).Hotfixes, " ") },
 		deploy("db2", ofCommit("two")), called("Table", "before"), deploy("db3", ofCommit("three"), onlyTable), called("Table", "before"))
-	keepsTable := func(run *record.Run) { run.Basis.Layers = map[string]string{"Table": "db3"} }
+	keepsTable := func(run *record.Run) { run.Basis.Overlays = map[string]string{"Table": "db3"} }
 	when("a rollback of version 0.10 has kept it", "three", rollback("db4", "db2", "db1", keepsTable))
 	when("the release below it was rolled back", "", rollback("db4", "db2", "db1"), called("Table", "before"))
 	when("the hotfix itself was rolled back", "", rollback("db4", "db3", "db2"))
@@ -66,10 +66,10 @@ func TestARollbackNamesTheCommitThatItsStackRunsAgain(t *testing.T) {
 func TestNothingIsLeftOutOnceTheLeftoversOfARollbackAreDeleted(t *testing.T) {
 	leftOut := func(s *store) bool { return invariant.Must(release.ReadRunning(s, db))[db].LeftOut }
 	leaves := func(ids ...string) entry {
-		return rollback("db3", "db2", "db1", func(e *record.Run) {
-			e.Exit = 4
-			e.Counts["blocked"] = len(ids)
-			e.Unapplied = ids
+		return rollback("db3", "db2", "db1", func(run *record.Run) {
+			run.Exit = 4
+			run.Counts["blocked"] = len(ids)
+			run.Unapplied = ids
 		})
 	}
 	when := rule(t, leftOut, deploy("db2"))

@@ -39,7 +39,7 @@ func TestTheRunsThatAnUnfinishedReleaseLists(t *testing.T) {
 }
 
 func TestARunHasAppliedSinceATimeUnlessItHadEndedBefore(t *testing.T) {
-	isKilled := func(e *record.Run) { e.Ended = time.Time{} }
+	isKilled := func(run *record.Run) { run.Ended = time.Time{} }
 	sinceBeginning := func(after time.Duration) func(string, bool, ...entry) {
 		return rule(t, func(s *store) bool { return release.HasAppliedSince(s.of(db), s.last().Began.Add(after)) })
 	}

@@ -97,7 +97,7 @@ func recovery(id string) entry {
 // withoutFirstDeploy removes a stack from release 1.
 func withoutFirstDeploy(stack record.StackID) entry {
 	return func(s *store) {
-		s.runs = lists.Filter(s.runs, func(e record.Run) bool { return e.ID != stack.Name+"1" })
+		s.runs = lists.Filter(s.runs, func(run record.Run) bool { return run.ID != stack.Name+"1" })
 	}
 }
 
@@ -120,66 +120,66 @@ func called(id, phase string) entry {
 }
 
 func verb(name string) option {
-	return func(e *record.Run) {
-		e.Verb = name
-		e.Request.Verb = name
+	return func(run *record.Run) {
+		run.Verb = name
+		run.Request.Verb = name
 	}
 }
 
-func source(digest string) option { return func(e *record.Run) { e.Basis.Source = digest } }
+func source(digest string) option { return func(run *record.Run) { run.Basis.Source = digest } }
 
-func failed(e *record.Run) {
-	e.Exit = 1
-	e.ChangesLeft = true
-	e.Counts["failed"] = 1
+func failed(run *record.Run) {
+	run.Exit = 1
+	run.ChangesLeft = true
+	run.Counts["failed"] = 1
 }
 
-func cleanUpFailed(e *record.Run) {
-	failed(e)
-	e.ChangesLeft = false
-	e.CleanUpLeft = true
+func cleanUpFailed(run *record.Run) {
+	failed(run)
+	run.ChangesLeft = false
+	run.CleanUpLeft = true
 }
 
-func killedInCleanUp(e *record.Run) {
-	e.Ended = time.Time{}
-	e.Counts = nil
-	e.CleanUpLeft = true
+func killedInCleanUp(run *record.Run) {
+	run.Ended = time.Time{}
+	run.Counts = nil
+	run.CleanUpLeft = true
 }
 
-func stoppedInCleanUp(e *record.Run) {
-	e.Exit = record.ExitInterrupted
-	e.DeletesBlocked = true
+func stoppedInCleanUp(run *record.Run) {
+	run.Exit = record.ExitInterrupted
+	run.DeletesBlocked = true
 }
 
-func refused(e *record.Run) {
-	e.Exit = 4
-	e.Refused = true
-	e.Counts = nil
+func refused(run *record.Run) {
+	run.Exit = 4
+	run.Refused = true
+	run.Counts = nil
 }
 
-func nothingDone(e *record.Run) { delete(e.Counts, "done") }
+func nothingDone(run *record.Run) { delete(run.Counts, "done") }
 
-func noPlan(e *record.Run) { e.Plan = "" }
+func noPlan(run *record.Run) { run.Plan = "" }
 
-func noRequest(e *record.Run) { e.Request = nil }
+func noRequest(run *record.Run) { run.Request = nil }
 
-func noRelease(e *record.Run) { e.Release = nil }
+func noRelease(run *record.Run) { run.Release = nil }
 
 // alone makes the command select only the run's stack.
-func alone(e *record.Run) {
-	e.Request.Targets = nil
-	e.Release.Stacks = []record.Member{{Path: e.Stack.Name, Stack: e.Stack}}
+func alone(run *record.Run) {
+	run.Request.Targets = nil
+	run.Release.Stacks = []record.Member{{Path: run.Stack.Name, Stack: run.Stack}}
 }
 
-func webPending(e *record.Run) { e.Release.Stacks[1].Pending = true }
+func webPending(run *record.Run) { run.Release.Stacks[1].Pending = true }
 
-func rollsBackOnFailure(e *record.Run) { e.Request.OnFailure = command.Rollback }
+func rollsBackOnFailure(run *record.Run) { run.Request.OnFailure = command.Rollback }
 
 var tableExport = resource.Lookup{Kind: resource.LookupExport, Name: "table"}
 
 func exports(name string) option {
-	return func(e *record.Run) {
-		e.Outputs = []record.Output{{Name: "Table", Export: tableExport.Name, Value: value.Of(name)}}
+	return func(run *record.Run) {
+		run.Outputs = []record.Output{{Name: "Table", Export: tableExport.Name, Value: value.Of(name)}}
 	}
 }
 
@@ -188,7 +188,7 @@ func answer(q resource.Lookup, from, text string) resource.Answered {
 }
 
 func reads(a resource.Answered) option {
-	return func(e *record.Run) { e.Basis.Answers = []resource.Answered{a} }
+	return func(run *record.Run) { run.Basis.Answers = []resource.Answered{a} }
 }
 
 func imports(name string) option { return reads(answer(tableExport, db.Name, name)) }
@@ -196,11 +196,11 @@ func imports(name string) option { return reads(answer(tableExport, db.Name, nam
 func (s *store) last() *record.Run { return &s.runs[len(s.runs)-1] }
 
 func (s *store) run(id string) *record.Run {
-	return &s.runs[slices.IndexFunc(s.runs, func(e record.Run) bool { return e.ID == id })]
+	return &s.runs[slices.IndexFunc(s.runs, func(run record.Run) bool { return run.ID == id })]
 }
 
 func (s *store) of(stack record.StackID) []record.Run {
-	return lists.Filter(s.runs, func(e record.Run) bool { return e.Stack == stack })
+	return lists.Filter(s.runs, func(run record.Run) bool { return run.Stack == stack })
 }
 
 func (s *store) Runs(stack record.StackID) ([]record.Run, error) { return s.of(stack), nil }

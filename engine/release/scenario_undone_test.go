@@ -10,7 +10,7 @@ import (
 	"reclaim/engine/words"
 )
 
-func onlyTable(e *record.Run) { e.Only = []string{"Table"} }
+func onlyTable(run *record.Run) { run.Only = []string{"Table"} }
 
 // created journals a create of the last run.
 func created(id string) entry {
@@ -54,7 +54,7 @@ func TestAReleaseIsUndoneOnceAllItsChangesAreRolledBack(t *testing.T) {
 	when("it changed nothing at all", false, changing("db2", nothingDone))
 }
 
-func appliedAll(e *record.Run) { e.Unapplied = []string{} }
+func appliedAll(run *record.Run) { run.Unapplied = []string{} }
 
 // S24
 func TestARequestedRollbackStandsUntilADeployEndsItsHold(t *testing.T) {
@@ -67,8 +67,8 @@ func TestARequestedRollbackStandsUntilADeployEndsItsHold(t *testing.T) {
 		return standing
 	}, deploy("db2"))
 	back := rollback("db3", "db2", "db1")
-	endsHold := func(e *record.Run) { e.Basis.EndsHolds = []string{"db2"} }
-	asOf := func(run string) option { return func(e *record.Run) { e.Basis.AsOf = run } }
+	endsHold := func(run *record.Run) { run.Basis.EndsHolds = []string{"db2"} }
+	asOf := func(run string) option { return func(other *record.Run) { other.Basis.AsOf = run } }
 	when("the rollback is the last run", "db2", back)
 	when("the rollback took two runs", "db2", back, recovery("db4"), rollback("db5", "db2", "db1"))
 	when("another deploy has followed", "db2", back, deploy("db4", appliedAll))
@@ -79,9 +79,9 @@ func TestARequestedRollbackStandsUntilADeployEndsItsHold(t *testing.T) {
 	when("the good template was deployed from the store", "db2", back, deploy("db4", asOf("db1")))
 	when("the bad template was deployed from the store", "", back, deploy("db4", asOf("db2")))
 	when("the stack was destroyed", "", back, deploy("db4", verb(record.VerbDestroy)))
-	when("the release was killed", "db2", changing("db2", func(e *record.Run) { e.Ended, e.Counts = time.Time{}, nil }), back)
+	when("the release was killed", "db2", changing("db2", func(run *record.Run) { run.Ended, run.Counts = time.Time{}, nil }), back)
 	when("the release was cancelled between two stacks", "db2", changing("db2", webPending), back)
-	marked := rollback("db3", "db2", "db1", func(e *record.Run) { e.Basis.StartsHold = true })
+	marked := rollback("db3", "db2", "db1", func(run *record.Run) { run.Basis.StartsHold = true })
 	when("the release had failed", "db2", changing("db2", failed), marked)
 	when("the release had failed in another stack", "db2", deploy("web2", failed), marked)
 	when("version 0.8 rolled back a release that had failed before its next stack", "", changing("db2", webPending, failed), back)
@@ -98,7 +98,7 @@ func TestAnUnfinishedRollbackStaysOpenWhileItStands(t *testing.T) {
 	}, deploy("db2"), rollback("db3", "db2", "db1", failed), deploy("db4", appliedAll))
 	when("a deploy has followed", "db3")
 	when("the rollback was repeated", "", rollback("db5", "db2", "db1"))
-	when("the hold has ended", "", deploy("db5", func(e *record.Run) { e.Basis.EndsHolds = []string{"db2"} }))
+	when("the hold has ended", "", deploy("db5", func(run *record.Run) { run.Basis.EndsHolds = []string{"db2"} }))
 }
 
 func TestTheLastChangeGetsARollbackCommandWhileItCanBeUndone(t *testing.T) {

@@ -34,7 +34,7 @@ func TestAPlanWithoutChangesIsStoredOnlyIfItFinishesARequest(t *testing.T) {
 	when("the stack was never deployed", false, withoutFirstDeploy(web))
 	when("the last deploy has failed", true, deploy("web2", failed))
 	when("its clean-up is no longer needed", true, deploy("web2", cleanUpFailed))
-	when("it was limited", true, deploy("web2", func(e *record.Run) { e.Only = []string{"Api"} }))
+	when("it was limited", true, deploy("web2", func(run *record.Run) { run.Only = []string{"Api"} }))
 	when("a recovery has followed", true, deploy("web2", failed), recovery("web3"))
 	when("its move has failed", true, deploy("web2", failed, noPlan))
 	when("it has rolled itself back", true, deploy("web2", failed, rollsBackOnFailure),
@@ -42,9 +42,9 @@ func TestAPlanWithoutChangesIsStoredOnlyIfItFinishesARequest(t *testing.T) {
 	when("the user has rolled it back", false, deploy("web2", failed), rollback("web3", "web2", "web1", noRequest))
 	refusedFor := func(it plan.Item) entry {
 		return func(s *store) {
-			rollback("web3", "web2", "web1", noRequest, failed, func(e *record.Run) {
-				e.Refused = true
-				e.Release = &record.Command{ID: "back", Undoes: "web2"}
+			rollback("web3", "web2", "web1", noRequest, failed, func(run *record.Run) {
+				run.Refused = true
+				run.Release = &record.Command{ID: "back", Undoes: "web2"}
 			})(s)
 			s.plans["web3"] = &plan.Plan{Items: []plan.Item{it}}
 		}
@@ -83,13 +83,13 @@ func TestStatusRepeatsOnlyTheNewestUnfinishedCommand(t *testing.T) {
 	when("a destroy has removed this stack", "", deploy("db2", verb(record.VerbDestroy), failed),
 		deploy("web2", verb(record.VerbDestroy)))
 
-	targets := func(list ...string) option { return func(e *record.Run) { e.Request.Targets = list } }
+	targets := func(list ...string) option { return func(run *record.Run) { run.Request.Targets = list } }
 	when("an earlier release selected this stack", "db2", deploy("db2", failed, noRelease, targets("cdk.out", "w*")))
 	when("it selected the other stack", "", deploy("db2", failed, noRelease, targets("db")))
 	when("it stored no request", "", deploy("db2", failed, noRelease, noRequest))
 	when("one of its processes ran both", "db2", deploy("db2", failed, noRelease), deploy("web2", noRelease))
 	when("two processes ran them", "", deploy("db2", failed, noRelease),
-		deploy("web2", noRelease, func(e *record.Run) { e.Owner.PID = 2 }))
+		deploy("web2", noRelease, func(run *record.Run) { run.Owner.PID = 2 }))
 	when("only one run has a release", "", deploy("db2", failed), deploy("web2", noRelease))
 }
 
@@ -99,7 +99,7 @@ func TestAStackWithAnOutdatedImportIsFound(t *testing.T) {
 	when("a rollback has restored the value", false, rollback("db2", "db1", "db1", exports("v1")))
 	when("a rollback has left another value", true, rollback("db2", "db1", "db1", exports("v2")))
 	when("a rollback has removed the output", false,
-		rollback("db2", "db1", "db1", func(e *record.Run) { e.Outputs = []record.Output{} }))
+		rollback("db2", "db1", "db1", func(run *record.Run) { run.Outputs = []record.Output{} }))
 	when("a deploy has changed the value", false, deploy("db2", exports("v2")))
 	when("the value's importer was killed in its clean-up", true, deploy("db2", exports("v2")),
 		deploy("web2", imports("v2"), killedInCleanUp), rollback("db3", "db2", "db1", exports("v1")))
@@ -125,7 +125,7 @@ func TestARetryKeepsTheParametersOfAHotfix(t *testing.T) {
 	when("the stack was never deployed", "db:Size=2", withoutFirstDeploy(db))
 	when("a hotfix has followed", "db:Size=3", deploy("db3"), gave("db3", "Size=3"))
 	when("that hotfix is rolled back", "db:Size=2", deploy("db3"), rollback("db4", "db3", "db1"))
-	when("an earlier deploy was repeated", "db:Size=1", deploy("db3", func(e *record.Run) { e.Basis.AsOf = "db1" }))
+	when("an earlier deploy was repeated", "db:Size=1", deploy("db3", func(run *record.Run) { run.Basis.AsOf = "db1" }))
 	when("the same command has run the stack", "db:Size=2", deploy("db2"), gave("db2", "Other=1"))
 }
 
@@ -141,7 +141,7 @@ func TestTheLastChangeSkipsRunsThatChangedNothing(t *testing.T) {
 	when("a deploy was stopped in its clean-up", "db3", deploy("db3", stoppedInCleanUp))
 	when("it was stopped before its only delete", "db2", deploy("db3", nothingDone, stoppedInCleanUp))
 	when("it was stopped during that delete", "db3",
-		deploy("db3", stoppedInCleanUp, func(e *record.Run) { e.Counts = map[string]int{"uncertain": 1} }))
+		deploy("db3", stoppedInCleanUp, func(run *record.Run) { run.Counts = map[string]int{"uncertain": 1} }))
 
 	stays := rule(t, func(s *store) bool { return invariant.Must(release.Log(s, stacks))[0].StaysInSomeStack() })
 	stays("the only stack is rolled back", false, deploy("web2", failed), rollback("web2back", "web2", "web1"))
@@ -151,7 +151,7 @@ func TestTheLastChangeSkipsRunsThatChangedNothing(t *testing.T) {
 // S25
 func TestAWithheldRemovalNamesItsFirstRun(t *testing.T) {
 	withholds := func(stack record.StackID) option {
-		return func(e *record.Run) { e.Withheld = []record.Address{{Stack: stack.Name, ID: "Table"}} }
+		return func(run *record.Run) { run.Withheld = []record.Address{{Stack: stack.Name, ID: "Table"}} }
 	}
 	when := rule(t, func(s *store) string { return invariant.Must(release.Withheld(s, db, appStacks))["Table"] })
 	when("two runs have withheld it", "db2", deploy("db2", failed, withholds(db)), deploy("db3", failed, withholds(db)))

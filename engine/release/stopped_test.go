@@ -11,7 +11,7 @@ func TestAStackRepeatsTheRequestThatStoppedInItsApp(t *testing.T) {
 	t.Parallel()
 	first, both, onlyDB := selecting("r1", "Db", "Web"), selecting("r2", "Db", "Web"), selecting("r3", "Db")
 	naming := func(targets ...string) func(*record.Run) {
-		return func(e *record.Run) { e.Request.Targets = targets }
+		return func(run *record.Run) { run.Request.Targets = targets }
 	}
 	for why, c := range map[string]struct {
 		later []record.Run

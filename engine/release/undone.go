@@ -28,15 +28,15 @@ func deployBehind(runs []record.Run, id string) int {
 // rollbacksUndoing returns the rollbacks in effect that undo a run, alone or with other runs, oldest first.
 func rollbacksUndoing(runs []record.Run, id string) []*record.Run {
 	at := indexOf(runs, id)
-	return lists.Where(runs[at+1:], func(e *record.Run) bool {
-		return e.IsRollbackInEffect() && indexOf(runs, e.Basis.AsOf) < at
+	return lists.Where(runs[at+1:], func(run *record.Run) bool {
+		return run.IsRollbackInEffect() && indexOf(runs, run.Basis.AsOf) < at
 	})
 }
 
 // AreUpdatesUndone reports whether a rollback has undone all updates of a run. That rollback may have left deletes.
 func AreUpdatesUndone(runs []record.Run, id string) bool {
-	return slices.ContainsFunc(rollbacksUndoing(runs, id), func(e *record.Run) bool {
-		return e.Outcome() >= record.RunLive
+	return slices.ContainsFunc(rollbacksUndoing(runs, id), func(run *record.Run) bool {
+		return run.Outcome() >= record.RunLive
 	})
 }
 
@@ -60,9 +60,9 @@ func LiveSince(runs []record.Run, id string) time.Time {
 // SupersedingRollback returns the newest rollback that undid a run and went back past target, or nil. target is the run
 // to which the run's own rollback returns. Returning to target would deploy a release that the user has rejected (S24).
 func SupersedingRollback(runs []record.Run, id, target string) *record.Run {
-	for _, e := range slices.Backward(rollbacksUndoing(runs, id)) {
-		if deployBehind(runs, e.ID) < deployBehind(runs, target) {
-			return e
+	for _, run := range slices.Backward(rollbacksUndoing(runs, id)) {
+		if deployBehind(runs, run.ID) < deployBehind(runs, target) {
+			return run
 		}
 	}
 	return nil

@@ -30,13 +30,13 @@ func Withheld(v record.View, stack record.StackID, appStacks []string) (map[stri
 		if err != nil {
 			return nil, err
 		}
-		runs = slices.Concat(runs, lists.Filter(theirs, func(e record.Run) bool { return e.Began.After(settled) }))
+		runs = slices.Concat(runs, lists.Filter(theirs, func(run record.Run) bool { return run.Began.After(settled) }))
 	}
 	withheld := map[string]string{}
-	for _, e := range runs {
-		for _, at := range e.Withheld {
+	for _, run := range runs {
+		for _, at := range run.Withheld {
 			if at.Stack == stack.Name && withheld[at.ID] == "" {
-				withheld[at.ID] = e.ID
+				withheld[at.ID] = run.ID
 			}
 		}
 	}

@@ -30,12 +30,12 @@ func selecting(id string, paths ...string) *record.Command {
 
 // deployed returns a run with an ID, and with a source of the same name unless an edit changes that.
 func deployed(id, name string, exit int, of *record.Command, edits ...func(*record.Run)) record.Run {
-	e := record.Run{ID: id, Stack: stack(name), Verb: record.VerbDeploy, Exit: exit, Release: of, Plan: id,
+	run := record.Run{ID: id, Stack: stack(name), Verb: record.VerbDeploy, Exit: exit, Release: of, Plan: id,
 		Request: &command.Invocation{Verb: command.Deploy, Targets: []string{"out"}}, Basis: record.Basis{AppStacks: appStacks, Source: id}}
 	for _, edit := range edits {
-		edit(&e)
+		edit(&run)
 	}
-	return e
+	return run
 }
 
 // inOrder lets some runs follow each other, all in one process.
@@ -48,7 +48,7 @@ func inOrder(runs ...record.Run) history {
 }
 
 func (h history) of(name string) []record.Run {
-	return lists.Filter(h.runs, func(e record.Run) bool { return e.Stack.Name == name })
+	return lists.Filter(h.runs, func(run record.Run) bool { return run.Stack.Name == name })
 }
 
 func (h history) Runs(id record.StackID) ([]record.Run, error) { return h.of(id.Name), nil }
@@ -66,5 +66,5 @@ func (history) Steps(record.StackID, uint64, int) ([]record.Step, error) { retur
 func (history) Plan(string) ([]byte, bool, error) { return nil, false, nil }
 
 func ids(runs []record.Run) string {
-	return strings.Join(lists.Map(runs, func(e record.Run) string { return e.ID }), " ")
+	return strings.Join(lists.Map(runs, func(run record.Run) string { return run.ID }), " ")
 }

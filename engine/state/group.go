@@ -53,7 +53,7 @@ func (s *Stack) Groups(schemaOf SchemaFunc) []Group {
 	graph := newObjectGraph(s, schemaOf)
 	var groups []Group
 	for _, data := range graph.objects {
-		if !data.schema.HoldsAppData() {
+		if !data.schema.ContainsAppData() {
 			continue
 		}
 		group := Group{Data: data.ref, Tombstone: data.tombstone}

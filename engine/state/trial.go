@@ -38,7 +38,7 @@ func TrialObstacles(v record.View, ids ...record.StackID) (obstacles words.Messa
 			}
 		}
 		for _, importer := range lists.SortedKeys(exports) {
-			obstacles = append(obstacles, words.TrialHeld.With(words.Some(lists.Unique(exports[importer]), 3), importer, id.Name))
+			obstacles = append(obstacles, words.TrialBlocks.With(words.Some(lists.Unique(exports[importer]), 3), importer, id.Name))
 		}
 	}
 	return obstacles, nil

@@ -103,9 +103,9 @@ func (u *Use) IsOutdatedImportFrom(exporter record.StackID) bool {
 	return u.Of == exporter && !u.IsWeak() && u.OutputStatus == Ended
 }
 
-// HoldsObject reports whether the value's object must be kept until the dependent stack is deployed again, regardless
+// KeepsObject reports whether the value's object must be kept until the dependent stack is deployed again, regardless
 // of the current outputs of the object's stack.
-func (u *Use) HoldsObject() bool { return u.OutputStatus == Ended || u.MovedOut }
+func (u *Use) KeepsObject() bool { return u.OutputStatus == Ended || u.MovedOut }
 
 func (u *Use) isPartedByMove() bool { return u.Lookup == resource.Lookup{} }
 
@@ -373,7 +373,7 @@ func (l *runReader) partedByMove(stack, other record.StackID, known Uses) (uses 
 
 // hasExchanged reports whether a resource has ever moved between a stack and another one.
 func (l *runReader) hasExchanged(stack record.StackID) bool {
-	hasMoveRun := slices.ContainsFunc(l.runsOf(stack), func(e record.Run) bool { return e.Verb == record.VerbMove })
+	hasMoveRun := slices.ContainsFunc(l.runsOf(stack), func(run record.Run) bool { return run.Verb == record.VerbMove })
 	return hasMoveRun || len(lists.Where(l.recordsOf(stack), (*record.Record).MovedIn)) > 0
 }
 
@@ -382,7 +382,7 @@ func (l *runReader) hasExchanged(stack record.StackID) bool {
 // imported values were still available.
 func UsesBy(v record.View, stack record.StackID) (Uses, error) {
 	l := &runReader{view: v, runs: map[record.StackID][]record.Run{}}
-	hasChecked := func(e *record.Run) bool { return e.Outcome() >= record.RunLive || len(e.Counts) > 0 }
+	hasChecked := func(run *record.Run) bool { return run.Outcome() >= record.RunLive || len(run.Counts) > 0 }
 	all := l.usesBy(stack, hasChecked)
 	return all, l.err
 }
@@ -415,7 +415,7 @@ func (l *runReader) mayHaveUsers(stack record.StackID) bool {
 	if stack.Scope.IsLocal() {
 		return false
 	}
-	hadOutputs := slices.ContainsFunc(l.runsOf(stack), func(e record.Run) bool { return len(e.Outputs) > 0 })
+	hadOutputs := slices.ContainsFunc(l.runsOf(stack), func(run record.Run) bool { return len(run.Outputs) > 0 })
 	return hadOutputs || l.hasExchanged(stack)
 }
 
@@ -453,7 +453,7 @@ func (u *Use) rollbacksOutlasted(exporter, importer []record.Run, counts func(*r
 		if !rollback.IsRollbackInEffect() {
 			continue
 		}
-		isEarlier := func(e *record.Run) bool { return e.Began.Before(exporter[next].Began) && counts(e) }
+		isEarlier := func(run *record.Run) bool { return run.Began.Before(exporter[next].Began) && counts(run) }
 		needed, _ := record.UsedApartAmong(importer, isEarlier)
 		if u.IsAmong(needed) || slices.Contains(ids, rollback.Basis.AsOf) {
 			ids = append(ids, rollback.ID)
@@ -506,8 +506,8 @@ func (l *runReader) trace(by record.StackID, a resource.Answered, depth int) (Us
 	u.OutlastsTrial = u.isInCloudFormation(runs)
 	var stale, later, unseen []string
 	for i := range slices.Backward(runs) {
-		e := &runs[i]
-		o, has := u.In(e.Outputs)
+		run := &runs[i]
+		o, has := u.In(run.Outputs)
 		switch {
 		case record.DestroyedLast(runs[:i+1]):
 			// The trial has ended, so CloudFormation provides the value.
@@ -515,23 +515,23 @@ func (l *runReader) trace(by record.StackID, a resource.Answered, depth int) (Us
 				return Use{}, false
 			}
 			u.OutputStatus = Ended
-		case e.Outputs == nil:
-			stale = append(stale, e.StaleOutputs...)
+		case run.Outputs == nil:
+			stale = append(stale, run.StaleOutputs...)
 		case has && u.hasValue(o.Value):
 			if u.OutputStatus == Offered && slices.Contains(stale, o.Name) {
 				u.OutputStatus = Withdrawn
 			}
 			text, _ := o.Value.Str()
-			own := origin{stack: u.Of.Name, text: text, sources: e.OutputSources[o.Name], guessed: e.OutputSources == nil, later: later, unseen: unseen}
-			u.origins = append(l.forwardedOrigins(u.Of, e, text, depth), own)
+			own := origin{stack: u.Of.Name, text: text, sources: run.OutputSources[o.Name], guessed: run.OutputSources == nil, later: later, unseen: unseen}
+			u.origins = append(l.forwardedOrigins(u.Of, run, text, depth), own)
 			return u, true
 		case !has || !o.Value.HasUnknown(): // A failed deploy can leave a value unknown without having changed it.
 			u.OutputStatus = Ended
 		}
-		if e.Outputs != nil {
+		if run.Outputs != nil {
 			unseen = later
 		}
-		later = append(later, e.ID)
+		later = append(later, run.ID)
 	}
 	return Use{}, false
 }

@@ -30,9 +30,9 @@ var (
 			"%2 exists too, take over all of these resources with --take-over.")
 	NameTaken = defineRow("blocked.name-taken", "the name is taken",
 		"%1 already exists, and nothing shows that it belongs to this stack.")
-	NameHeldByRetained = define("blocked.retained-namesake",
+	NameTakenByRetained = define("blocked.retained-namesake",
 		"An earlier run retained a resource with that name, so this is probably the same resource.")
-	NameHeldByLetGo = define("blocked.let-go-namesake",
+	NameTakenByLetGo = define("blocked.let-go-namesake",
 		"During an earlier recovery, you told Reclaim to stop managing (let go) a resource with that name.")
 	MadeByLambda = define("blocked.made-by-lambda",
 		"Lambda probably created it: Lambda creates a missing log group when a function logs, even for the last "+

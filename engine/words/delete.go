@@ -30,12 +30,12 @@ var (
 
 // What a deleted resource still holds.
 var (
-	StillHeld = define("release.still-held",
+	UsedAfterDelete = define("release.still-held",
 		"The resource is deleted. AWS is still releasing %1, which can take 20 minutes.")
-	HeldTooLong = define("release.too-long",
+	UsedTooLong = define("release.too-long",
 		"This resource is deleted, but AWS has still not released %1, and Reclaim has stopped waiting. If another "+
 			"delete fails as a result, remove what is left manually")
-	HeldNotVisible = define("release.not-visible",
+	UseNotVisible = define("release.not-visible",
 		"The resource is deleted, but Reclaim cannot check whether AWS has released what it used, such as network "+
 			"interfaces: %1")
 )
@@ -44,8 +44,8 @@ var (
 var (
 	NoLongerEmpty       = define("holding.no-longer-empty", "It is no longer empty, so it was not deleted.")
 	NotCountedAgain     = define("holding.not-counted-again", "It is no longer known to be empty, so it was not deleted: %1")
-	HoldsOtherData      = define("holding.changed", "What it holds has changed since the review, so it was not deleted.")
-	ReplicaMayHoldItems = define("holding.replica", "a replica in another Region may have items that have not arrived here")
+	ContainsOtherData   = define("holding.changed", "What it holds has changed since the review, so it was not deleted.")
+	ReplicaMayHaveItems = define("holding.replica", "a replica in another Region may have items that have not arrived here")
 )
 
 // What a change destroys. These are parts of a sentence.

@@ -24,7 +24,7 @@ func CodeOfOldNote(text string) Code {
 var oldNotes = []Code{
 	AssemblyNewer, AssemblyTopics, AssetsToUpload, ChangeTogether, Disowned, ForecastNoDrift,
 	ImportLettingGo, ImportUnfinished, IsThrowaway, CFNExportAlready, NoBootstrap, NoRefresh, ParametersImported,
-	ParametersKept, PlanAwaits, RevisionStaysBehind, RouteStaysServed, StageStaysBehind, TrialEnds, TrialUnfinishedHeld,
+	ParametersKept, PlanAwaits, RevisionStaysBehind, RouteStaysServed, StageStaysBehind, TrialEnds, TrialUnfinishedBlocks,
 	VersionKept, WatchesAfter, Watches, AssemblyWarning,
 }
 

@@ -43,9 +43,9 @@ var (
 			"under a new logical ID: leave this resource unchanged, add a resource with that name and DeletionPolicy: "+
 			"Retain, create a change set with --import-existing-resources, and review that with --change-set. Switch to "+
 			"the imported resource in a later deploy.")
-	FailsNameHeld = defineRow("fails.name-held", "%2 still has its name",
+	FailsNameOccupied = defineRow("fails.name-held", "%2 still has its name",
 		"%2 has the name %1, and CloudFormation creates before it deletes. Choose another name, or keep the logical ID.")
-	FailsPlaceHeld = defineRow("fails.place-held", "%1 is still there",
+	FailsPlaceOccupied = defineRow("fails.place-held", "%1 is still there",
 		"This resource cannot coexist with the old %1, and CloudFormation creates before it deletes. Either the "+
 			"create fails, or both logical IDs refer to one physical resource, which the cleanup then deletes. "+
 			"Keep the old logical ID, or remove the old resource in a separate deploy.")
@@ -82,7 +82,7 @@ var (
 			"deploy %1 without that export.")
 	FailsExportName = defineRow("fails.export-name", "its name is not valid",
 		"An export name can contain only letters, digits, colons and hyphens. Choose another name.")
-	FailsExportHeld = defineRow("fails.export-held", "%1 still exports it",
+	FailsExportOccupied = defineRow("fails.export-held", "%1 still exports it",
 		"The export name moves from the output %1 to %2, but the old output keeps the name until the update ends. "+
 			"Choose another name, or remove the export in a separate deploy.")
 	FailsPolicy = defineRow("fails.policy", "stack policy denies it",

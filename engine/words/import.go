@@ -182,16 +182,16 @@ var (
 		"Those approvals would delete the resources of stacks that only Reclaim manages. Ending a trial (an "+
 			"unfinished import) needs none of them. First make sure that those stacks import no output that the trial "+
 			"added or changed. Then destroy only these stacks: %1")
-	TrialHoldsMove = define("import.trial-holds-move",
+	TrialStopsMove = define("import.trial-holds-move",
 		"A resource cannot move out of a stack while CloudFormation still manages that stack, so finish the import first.")
 	TrialExportUsed = define("import.trial-export-used",
 		"stack %2 imports the export %1, whose current value exists only in Reclaim and would be lost when the trial "+
 			"ends. Remove the Fn::ImportValue from the template of %2 and deploy %2, or finish the import from "+
 			"CloudFormation: %3")
-	TrialHeld = define("import.trial-held",
+	TrialBlocks = define("import.trial-held",
 		"The trial of %3 cannot end while %2 imports %1, because the current value exists only in Reclaim. To end "+
 			"the trial, first deploy %2 without that Fn::ImportValue.")
-	TrialUnfinishedHeld = define("import.unfinished-held",
+	TrialUnfinishedBlocks = define("import.unfinished-held",
 		"Until the import is finished, CloudFormation still manages this stack too. %2 To finish the import: %1")
 	TrialImportLost = define("import.trial-import-lost",
 		"%1 imports %2 from %3, and the current value exists only in Reclaim. Before you deploy %1 with "+

@@ -25,7 +25,7 @@ var (
 			"a value, add it to the template.")
 	KeptRefersToDeleted = defineRow("keep.refers-to-deleted", "drift of %1 refers to it",
 		"%2 of %1 was changed outside Reclaim, and now refers to this resource. Change that value, or pass %3.")
-	KeptHoldsRevision = define("keep.holds-revision",
+	KeptStopsRevision = define("keep.holds-revision",
 		"%1 is superseded, but is not deleted, because %3 of %2 was changed outside Reclaim and refers to it. To undo "+
 			"that change, deploy with %4.")
 	DeleteIsKept = defineRow("keep.deleted", "deleted outside Reclaim",

@@ -59,7 +59,7 @@ var (
 			"in a separate deploy.")
 	StillUsedBy = define("network.still-used-by",
 		"%1. The resource is still used by %2. Delete or detach those resources, and run the command again.")
-	HeldByRetained = defineRow("network.held-by-retained", "retained %1 uses it",
+	UsedByRetained = defineRow("network.held-by-retained", "retained %1 uses it",
 		"%1 is retained and uses this resource, so AWS rejects the delete. Retain this resource too, or delete %1 "+
 			"first.")
 	LeftApart = defineRow("network.left-apart", "update not finished",

@@ -39,12 +39,12 @@ var (
 
 	RunOnlyServes = define("run.only-serves",
 		"Only %1 needs this resource, and this deploy skips %1.")
-	HoldsRoutes = define("order.holds-routes",
+	DelaysRoutes = define("order.holds-routes",
 		"An API's routes need this permission to invoke the function. Without it, Reclaim holds back %1.")
 	RouteNeedsPermission = define("back.route-needs-permission",
 		"Until the permission %1 is restored, the API route that this rollback restores cannot invoke its function, "+
 			"unless another permission covers that route.")
-	RunHeldWith        = define("run.held-with", "This resource must change together with %1, which this deploy skips.")
+	RunWaitsWith       = define("run.held-with", "This resource must change together with %1, which this deploy skips.")
 	RunDeletesComeLast = define("run.deletes-come-last", "Deletes run last, and %1 has not been updated yet.")
 	RunRouteStays      = define("run.route-stays", "The route %1 is not deleted, and may need this resource.")
 	RunWaitsForDelete  = define("run.way-not-free", "This change waits for the delete of %1.")

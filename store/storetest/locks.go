@@ -132,14 +132,14 @@ var locks = map[string]func(*fixture){
 	},
 	"a release keeps counts and outputs": func(f *fixture) {
 		fence := f.acquire(orders, "x1")
-		e := finishedRun("x1")
-		e.Exit = 4
-		e.Counts = map[string]int{"blocked": 1}
-		e.Outputs = []record.Output{{Name: "Url", Value: value.Of("https://example.com"), Description: "where"}}
-		f.must(f.s.Release(ctx, fence, e))
+		run := finishedRun("x1")
+		run.Exit = 4
+		run.Counts = map[string]int{"blocked": 1}
+		run.Outputs = []record.Output{{Name: "Url", Value: value.Of("https://example.com"), Description: "where"}}
+		f.must(f.s.Release(ctx, fence, run))
 		f.view(func(v record.View) error {
 			got, err := v.Runs(orders)
-			if d := cmp.Diff([]record.Run{e}, got); d != "" {
+			if d := cmp.Diff([]record.Run{run}, got); d != "" {
 				f.Error(d)
 			}
 			return err

@@ -16,29 +16,29 @@ import (
 
 // S25
 func TestTheWordToTypeDependsOnWhatTheFlagsLeaveOpen(t *testing.T) {
-	update := plan.Item{ID: "Mode", Action: action.Update, Needs: []plan.Grant{plan.GrantChange}}
-	removal := func(id string, more ...plan.Grant) plan.Item {
-		return plan.Item{ID: id, Action: action.Delete, Removal: true, Needs: append(more, plan.GrantDelete)}
+	update := plan.Item{ID: "Mode", Action: action.Update, Needs: []plan.Approval{plan.ApprovalChange}}
+	removal := func(id string, more ...plan.Approval) plan.Item {
+		return plan.Item{ID: id, Action: action.Delete, Removal: true, Needs: append(more, plan.ApprovalDelete)}
 	}
-	jobs := removal("Jobs", plan.GrantDataLoss)
+	jobs := removal("Jobs", plan.ApprovalDataLoss)
 	logs := lists.Map([]string{"A", "B", "C"}, func(id string) plan.Item {
-		it := removal(id, plan.GrantDataLoss)
+		it := removal(id, plan.ApprovalDataLoss)
 		it.Type = "AWS::Logs::LogGroup"
 		return it
 	})
-	queues := lists.Map([]string{"A", "B", "C"}, func(id string) plan.Item { return removal(id, plan.GrantDataLoss) })
-	unproven := removal("Logs", plan.GrantDataLoss, plan.GrantPresumed)
+	queues := lists.Map([]string{"A", "B", "C"}, func(id string) plan.Item { return removal(id, plan.ApprovalDataLoss) })
+	unproven := removal("Logs", plan.ApprovalDataLoss, plan.ApprovalPresumed)
 	for why, c := range map[string]struct {
 		verb  plan.Verb
 		items []plan.Item
-		given plan.Grants
+		given plan.Approvals
 		want  string
 	}{
 		"an update":                     {plan.VerbDeploy, []plan.Item{update}, nil, "yes"},
 		"a delete":                      {plan.VerbDeploy, []plan.Item{update, removal("Api")}, nil, "shop"},
-		"a delete that a flag allows":   {plan.VerbDeploy, []plan.Item{update, removal("Api")}, plan.Grants{"Api": {plan.GrantDelete}}, "yes"},
+		"a delete that a flag allows":   {plan.VerbDeploy, []plan.Item{update, removal("Api")}, plan.Approvals{"Api": {plan.ApprovalDelete}}, "yes"},
 		"losses":                        {plan.VerbDeploy, []plan.Item{unproven, removal("Api"), jobs}, nil, "Jobs Logs"},
-		"a loss that a flag allows":     {plan.VerbDeploy, []plan.Item{jobs}, plan.Grants{"Jobs": {plan.GrantDataLoss}}, "shop"},
+		"a loss that a flag allows":     {plan.VerbDeploy, []plan.Item{jobs}, plan.Approvals{"Jobs": {plan.ApprovalDataLoss}}, "shop"},
 		"three log groups and a queue":  {plan.VerbDeploy, append(logs, jobs), nil, "Jobs 3-log-groups"},
 		"two log groups":                {plan.VerbDeploy, logs[:2], nil, "A B"},
 		"three queues":                  {plan.VerbDeploy, queues, nil, "A B C"},
@@ -96,7 +96,7 @@ func TestTheListOfLostDataIsNeverCut(t *testing.T) {
 	p := &plan.Plan{Stack: record.StackID{Name: "shop"}, Verb: plan.VerbDestroy}
 	for i := range 60 {
 		p.Items = append(p.Items, plan.Item{ID: fmt.Sprintf("Logs%02d", i/2), Gen: 2 - i%2, Action: action.Delete, Removal: true,
-			Needs: []plan.Grant{plan.GrantDelete, plan.GrantDataLoss}, Loss: "log events"})
+			Needs: []plan.Approval{plan.ApprovalDelete, plan.ApprovalDataLoss}, Loss: "log events"})
 	}
 	s, _ := testSession("", 80)
 	if list := s.page().Dangers(proposalOf(p, nil).review); strings.Count(list, "Logs") != len(p.Items) {
@@ -104,7 +104,7 @@ func TestTheListOfLostDataIsNeverCut(t *testing.T) {
 	}
 }
 
-func proposalOf(p *plan.Plan, given plan.Grants) proposal {
+func proposalOf(p *plan.Plan, given plan.Approvals) proposal {
 	r := &prepare.PlanSet{Selection: &prepare.Selection{}}
 	return proposal{&runner.Proposal{PlanSet: r, Parts: []*runner.Part{{Plan: p}}, Plan: p, Given: given}, describe.NewReview(describe.Alone(p))}
 }

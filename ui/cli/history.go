@@ -45,14 +45,14 @@ type journalJSON struct {
 	Decisions []record.Decision `json:"decisions"`
 }
 
-func runToJSON(e *record.Run) *runJSON {
+func runToJSON(run *record.Run) *runJSON {
 	switch {
-	case e == nil:
+	case run == nil:
 		return nil
-	case e.Ended.IsZero():
-		return &runJSON{Run: *e}
+	case run.Ended.IsZero():
+		return &runJSON{Run: *run}
 	default:
-		return &runJSON{*e, &e.Exit}
+		return &runJSON{*run, &run.Exit}
 	}
 }
 
@@ -106,8 +106,8 @@ func (s *session) runsAsJSON(ctx context.Context, stacks []record.StackID) error
 }
 
 func historyToJSON(h stackinfo.History) []historyEntryJSON {
-	return orEmpty(lists.Map(h.Runs, func(e record.Run) historyEntryJSON {
-		return historyEntryJSON{runToJSON(&e), h.Lock != nil && h.Lock.RunID == e.ID}
+	return orEmpty(lists.Map(h.Runs, func(run record.Run) historyEntryJSON {
+		return historyEntryJSON{runToJSON(&run), h.Lock != nil && h.Lock.RunID == run.ID}
 	}))
 }
 
@@ -134,7 +134,7 @@ func (s *session) stackHistory(ctx context.Context, id record.StackID) error {
 		s.rep.result = entries
 		return s.printRuns(ctx, id, h)
 	}
-	i := slices.IndexFunc(h.Runs, func(e record.Run) bool { return e.ID == run })
+	i := slices.IndexFunc(h.Runs, func(other record.Run) bool { return other.ID == run })
 	if i < 0 {
 		return fmt.Errorf("no run %s in %s. Next: %s", run, id, s.app.Line("history", h.Name))
 	}

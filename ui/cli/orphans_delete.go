@@ -97,7 +97,7 @@ func (s *session) approveTombstoneDeletes(ctx context.Context, stack record.Stac
 		if !slices.Contains(s.opt.Deletes, it.ID) && !slices.Contains(s.opt.Deletes, "*") {
 			deletes = append(deletes, it.ID)
 		}
-		if it.Asks(plan.GrantDataLoss) && !slices.Contains(s.opt.Losses, it.ID) {
+		if it.Asks(plan.ApprovalDataLoss) && !slices.Contains(s.opt.Losses, it.ID) {
 			losses = append(losses, it.ID)
 			data = append(data, s.Types.Data(it.Type))
 		}
@@ -128,7 +128,7 @@ func (s *session) questionToDelete(stack record.StackID, found []repair.Tombston
 	var parts, names []string
 	for _, check := range found {
 		part := check.Found.Label()
-		losesData := check.Removal.Asks(plan.GrantDataLoss)
+		losesData := check.Removal.Asks(plan.ApprovalDataLoss)
 		if losesData {
 			part += " and lose " + words.All(s.Types.Data(check.Found.Type))
 		}

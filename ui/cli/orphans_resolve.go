@@ -167,7 +167,7 @@ func (s *session) resolveOrphanNames(list *repair.OrphanList, names []string) (i
 		}
 		ids = append(ids, id)
 	}
-	isNamed := func(id string, _ plan.Grant) bool { return slices.Contains(ids, id) }
+	isNamed := func(id string, _ plan.Approval) bool { return slices.Contains(ids, id) }
 	return lists.Unique(ids), runner.ResolveNames(&s.opt.Invocation, s.names, isNamed)
 }
 

@@ -76,7 +76,7 @@ func (s *session) stackOutput(ctx context.Context, id record.StackID) error {
 		return err
 	}
 	j := outputsJSON{Run: outputs.Run.ID, Outputs: []outputValueJSON{}}
-	j.Since = lists.Map(outputs.Since, func(e record.Run) string { return e.Verb + " " + e.ID })
+	j.Since = lists.Map(outputs.Since, func(run record.Run) string { return run.Verb + " " + run.ID })
 	for _, o := range outputs.Run.Outputs {
 		if o.Name == s.arg(1) {
 			o, err = s.app.StackInfo.DecryptOutput(ctx, id, o)
@@ -88,7 +88,7 @@ func (s *session) stackOutput(ctx context.Context, id record.StackID) error {
 		j.Outputs = append(j.Outputs, outputValueJSON{o, why == "", why})
 	}
 	if len(j.Since) > 0 {
-		later := lists.Map(outputs.Since, func(e record.Run) string { return describe.Verb(&e) + " " + e.ID })
+		later := lists.Map(outputs.Since, func(run record.Run) string { return describe.Verb(&run) + " " + run.ID })
 		s.note("these are the outputs of %s; later runs: %s", j.Run, strings.Join(later, ", "))
 	}
 	if len(s.args) == 2 {

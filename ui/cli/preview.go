@@ -48,7 +48,7 @@ func (s *session) preview(ctx context.Context, p proposal, reviewed bool) {
 			}
 			s.rep.text += s.page().OnFailure(part.Plan, s.Types.Lookup, part.AllowDataLoss, part.UpdatedEarlier, flags.UndoesUpdates())
 		}
-		if warning := s.app.Planner.CredentialsWarning(ctx, part.Change, p.Approvals(part)); warning != "" {
+		if warning := s.app.Planner.CredentialsWarning(ctx, part.Change, p.ApprovedItems(part)); warning != "" {
 			warnings = append(warnings, warning)
 		}
 	}

@@ -58,7 +58,7 @@ type evidence struct {
 }
 
 // isAbout reports whether a resource is uncertain, so that any approval may matter for it.
-func (e *evidence) isAbout(id string, _ plan.Grant) bool {
+func (e *evidence) isAbout(id string, _ plan.Approval) bool {
 	return slices.ContainsFunc(e.findings, func(f recovery.Finding) bool { return f.ID == id })
 }
 

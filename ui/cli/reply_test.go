@@ -33,12 +33,12 @@ func TestJSONEscapesControlCharacters(t *testing.T) {
 
 func TestARunHasNoExitCodeBeforeItHasEnded(t *testing.T) {
 	began := time.Date(2026, 3, 1, 14, 0, 0, 0, time.UTC)
-	for want, e := range map[string]record.Run{
+	for want, run := range map[string]record.Run{
 		`"exit":null`: {ID: "e-1", Began: began},
 		`"exit":0`:    {ID: "e-1", Began: began, Ended: began.Add(time.Second)},
 		`"exit":3`:    {ID: "e-1", Began: began, Ended: began.Add(time.Second), Exit: 3},
 	} {
-		b, err := json.Marshal(historyEntryJSON{runToJSON(&e), false})
+		b, err := json.Marshal(historyEntryJSON{runToJSON(&run), false})
 		if err != nil || strings.Count(string(b), `"exit"`) != 1 || !strings.Contains(string(b), want) || !strings.Contains(string(b), `"id":"e-1"`) {
 			t.Errorf("got %s, %v; want %s", b, err, want)
 		}

@@ -41,7 +41,7 @@ func (t commandTerminal) Lend(ctx context.Context, use func(signin.Console) erro
 	s.gate.pausesProgress.Store(true)
 	defer s.gate.pausesProgress.Store(false)
 	s.notes.eraseProgress()
-	s.gate.hold()
+	s.gate.pause()
 	defer s.gate.release()
 	err := use(t.tty)
 	pressedCtrlC := errors.Is(err, signin.ErrWithdrawn) && ctx.Err() == nil
@@ -56,30 +56,30 @@ func (t commandTerminal) Lend(ctx context.Context, use func(signin.Console) erro
 type outputGate struct {
 	pausesProgress atomic.Bool // redraws are skipped, because held redraws would pile up
 
-	mu        sync.Mutex
-	isHolding bool
-	held      []heldWrite
+	mu       sync.Mutex
+	isPaused bool
+	queued   []queuedWrite
 }
 
-type heldWrite struct {
+type queuedWrite struct {
 	to   io.Writer
 	text []byte
 }
 
-func (g *outputGate) hold() {
+func (g *outputGate) pause() {
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	g.isHolding = true
+	g.isPaused = true
 }
 
 func (g *outputGate) release() {
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	for _, w := range g.held {
+	for _, w := range g.queued {
 		_, _ = w.to.Write(w.text) // It fails only if the terminal is gone.
 	}
-	g.held = nil
-	g.isHolding = false
+	g.queued = nil
+	g.isPaused = false
 }
 
 // wrap returns a writer for one of the command's streams. Only output for a terminal passes through the gate.
@@ -98,9 +98,9 @@ type gatedWriter struct {
 func (w gatedWriter) Write(p []byte) (int, error) {
 	w.gate.mu.Lock()
 	defer w.gate.mu.Unlock()
-	if !w.gate.isHolding {
+	if !w.gate.isPaused {
 		return w.to.Write(p)
 	}
-	w.gate.held = append(w.gate.held, heldWrite{to: w.to, text: bytes.Clone(p)})
+	w.gate.queued = append(w.gate.queued, queuedWrite{to: w.to, text: bytes.Clone(p)})
 	return len(p), nil
 }

@@ -16,7 +16,7 @@ func TestAGraphOfChangesKeepsTheirDependencies(t *testing.T) {
 	p := &plan.Plan{Items: []plan.Item{
 		{ID: "Alone", Action: action.Noop},
 		{ID: "Role", Action: action.Noop},
-		{ID: "Table", Action: action.Replace, DependsOn: []string{"Role"}, Needs: []plan.Grant{plan.GrantDataLoss}},
+		{ID: "Table", Action: action.Replace, DependsOn: []string{"Role"}, Needs: []plan.Approval{plan.ApprovalDataLoss}},
 	}}
 	want := Graph{[]GraphNode{
 		{ID: "Role", Name: "Role", Action: action.Noop},

@@ -27,16 +27,16 @@ func (pg Page) History(stack record.StackID, runs []stackinfo.Release, lock *wor
 	}
 	folded(w, runs, historyFold, "and %d older ones; --all lists them", func(of *stackinfo.Release) {
 		r := describe.TellRelease(*of)
-		e := &r.Runs[0]
-		lead, byline := leadAndByline(r, describe.Who(e.Owner))
-		w.linef("%-11s %-9s %s", e.ID, verbOf(e), lead)
-		end, t := endOf(e, r.Ending, lock)
+		run := &r.Runs[0]
+		lead, byline := leadAndByline(r, describe.Who(run.Owner))
+		w.linef("%-11s %-9s %s", run.ID, verbOf(run), lead)
+		end, t := endOf(run, r.Ending, lock)
 		w.para(12, t, end)
 		w.para(12, faint, byline)
 		if len(r.Edits) > 0 {
 			w.para(12, plain, w.spoken(r.What()))
 		}
-		w.para(12, bad, describe.Cause(event.Cause(e.Problems)))
+		w.para(12, bad, describe.Cause(event.Cause(run.Problems)))
 	})
 	return w.String()
 }
@@ -73,27 +73,27 @@ func leadAndByline(r *describe.Release, who string) (lead, byline string) {
 	return r.Name, words.Join("; ", began+" by "+who, labelled("commit by ", r.Origin))
 }
 
-func verbOf(e *record.Run) string { return words.Join(" of ", describe.Verb(e), e.Of) }
+func verbOf(run *record.Run) string { return words.Join(" of ", describe.Verb(run), run.Of) }
 
-func resultOf(e *record.Run) string {
-	if e.LeftOut > 0 {
-		return describe.RunCounts(e)
+func resultOf(run *record.Run) string {
+	if run.LeftOut > 0 {
+		return describe.RunCounts(run)
 	}
-	return e.Result
+	return run.Result
 }
 
 // endOf says how a run ended, as far as that is known. success is the wording for a run that succeeded.
-func endOf(e *record.Run, success string, lock *workspace.Lock) (string, tone) {
-	took := e.Ended.Sub(e.Began).Round(100 * time.Millisecond)
+func endOf(run *record.Run, success string, lock *workspace.Lock) (string, tone) {
+	took := run.Ended.Sub(run.Began).Round(100 * time.Millisecond)
 	switch {
-	case !e.Ended.IsZero() && e.Exit == 0:
-		return fmt.Sprintf("%s in %s: %s", success, took, e.Result), good
-	case !e.Ended.IsZero():
-		return fmt.Sprintf("%s (exit %d) after %s: %s", describe.Ended(e), e.Exit, took, resultOf(e)), bad
-	case lock != nil && lock.RunID == e.ID:
+	case !run.Ended.IsZero() && run.Exit == 0:
+		return fmt.Sprintf("%s in %s: %s", success, took, run.Result), good
+	case !run.Ended.IsZero():
+		return fmt.Sprintf("%s (exit %d) after %s: %s", describe.Ended(run), run.Exit, took, resultOf(run)), bad
+	case lock != nil && lock.RunID == run.ID:
 		return "has the lock; its process is " + lock.Liveness(), warn
-	case e.Result != "":
-		return "did not finish: " + e.Result, bad
+	case run.Result != "":
+		return "did not finish: " + run.Result, bad
 	default:
 		return "no end is recorded", bad
 	}

@@ -152,7 +152,7 @@ func (m *markdown) approvals(r review) {
 		open[i].Plan = r.standing[s].Subtract(s.Plan)
 	}
 	merged := open.Merged()
-	flags := plan.Grants{}.MissingFlags(merged)
+	flags := plan.Approvals{}.MissingFlags(merged)
 	if flags == "" || r.IsForecast() {
 		return
 	}

@@ -21,12 +21,12 @@ import (
 
 func TestMarkdownListsLossesFirst(t *testing.T) {
 	p := &plan.Plan{Fingerprint: strings.Repeat("ab", 32), Stack: stack, Verb: plan.VerbDeploy, MadeAt: time.Unix(0, 0).UTC(), Items: []plan.Item{
-		{ID: "Made", Type: "T::A", Action: action.Create, Desired: value.Map{"Name": value.Of("x")}, Needs: []plan.Grant{plan.GrantChange}},
+		{ID: "Made", Type: "T::A", Action: action.Create, Desired: value.Map{"Name": value.Of("x")}, Needs: []plan.Approval{plan.ApprovalChange}},
 		{ID: "Stuck", Type: "T::A", Action: action.Blocked, Reason: verdict.Foreign, Detail: "--take-over Stuck=s-1"},
 		{ID: "Gone", Type: "T::Log", Action: action.Delete, Physical: "gone-1", Loss: "log events",
-			Needs: []plan.Grant{plan.GrantDelete, plan.GrantDataLoss}},
+			Needs: []plan.Approval{plan.ApprovalDelete, plan.ApprovalDataLoss}},
 		{ID: "Swap", Type: "T::B", Action: action.Replace, Physical: "swap-1", Order: plan.DeleteFirst, Cause: []value.Path{"Name"},
-			OldFate: "fate of swap-1", Needs: []plan.Grant{plan.GrantReplace, plan.GrantDeleteFirst}},
+			OldFate: "fate of swap-1", Needs: []plan.Approval{plan.ApprovalReplace, plan.ApprovalDeleteFirst}},
 		{ID: "Same", Type: "T::A", Action: action.Noop, Fields: []diff.Field{{Path: "Secret", Verdict: diff.Unverified, Reason: "write-only"}}},
 		{ID: "Edit", Type: "T::A", Action: action.Update,
 			Fields: []diff.Field{{Path: "Size", Verdict: diff.Differs, Desired: value.Of(2), Observed: value.Of(1)}}},
@@ -67,7 +67,7 @@ func TestMarkdownEscapesOutsideText(t *testing.T) {
 	for _, a := range plan.Actions() {
 		p.Items = append(p.Items, plan.Item{ID: evil, Type: evil, Action: a, Physical: evil, Detail: evil + " why", Reason: verdict.Kind(evil),
 			Loss: evil, OldFate: evil,
-			Order: plan.Order(evil), Cause: []value.Path{value.Path(evil)}, Calls: []string{evil}, Needs: []plan.Grant{plan.GrantDelete},
+			Order: plan.Order(evil), Cause: []value.Path{value.Path(evil)}, Calls: []string{evil}, Needs: []plan.Approval{plan.ApprovalDelete},
 			Fields: []diff.Field{{Path: value.Path(evil), Verdict: diff.Verdict(evil), Desired: value.Of(evil), Observed: value.Of(evil)},
 				{Path: value.Path(evil), Verdict: diff.Unverified, Reason: evil},
 				{Path: value.Path(evil), Verdict: diff.Differs, Desired: value.Of(evil + "</pre>"), Observed: value.Of(evil)}}})

@@ -46,11 +46,11 @@ func (pg Page) OnFailure(p *plan.Plan, schemaOf func(typ string) (*resource.Sche
 			deleted = append(deleted, it.ID)
 		case resource.IsCustom(it.Type) || (schema.Revision && undoesUpdates): // only the rollback's own plan can tell
 			deleted = append(deleted, it.ID+" (unless that loses data)")
-		case it.Asks(plan.GrantDataLoss): // A replacement of a resource with data.
+		case it.Asks(plan.ApprovalDataLoss): // A replacement of a resource with data.
 			kept = append(kept, it.ID+" (the replacement may have "+schema.Data+")")
 			keptData = append(keptData, it)
 		default:
-			kept = append(kept, it.ID+" (has "+schema.Data+": "+command.Shell(it.Approval(plan.GrantDataLoss)...)+")")
+			kept = append(kept, it.ID+" (has "+schema.Data+": "+command.Shell(it.FlagsFor(plan.ApprovalDataLoss)...)+")")
 			keptData = append(keptData, it)
 		}
 	}
@@ -87,7 +87,7 @@ func deletedFirst(p *plan.Plan, undoesUpdates bool) (recreated []string, leavesG
 	leavesGap = map[*plan.Item]bool{}
 	neededBy := p.EarlyDeletes()
 	for _, it := range lists.Where(p.Items, func(it *plan.Item) bool { return it.CanRun() && neededBy[it] != nil }) {
-		if undoesUpdates && !it.Asks(plan.GrantDataLoss) {
+		if undoesUpdates && !it.Asks(plan.ApprovalDataLoss) {
 			recreated = append(recreated, it.ID)
 			continue
 		}

@@ -68,7 +68,7 @@ func (pg Page) Orphans(list []repair.Orphan, hidden int, next []string, deploys 
 			t = warn
 		}
 		f.toned(t, "now", o.Names.In(o.Seen.Summary))
-		f.add("holds", describe.DataCountInFull(o.Seen.Holds, w.Now))
+		f.add("holds", describe.DataCountInFull(o.Seen.Contents, w.Now))
 		if o.DeleteLoses != "" {
 			f.toned(warn, "data", "A delete loses "+o.DeleteLoses+".")
 		}
@@ -119,7 +119,7 @@ func (w *page) createRows(creates []repair.Orphan) {
 		if seen.FoundNothing() {
 			physical = ""
 		}
-		state := words.Join("; ", describe.Orphan(&o.Orphan, o.Seen).Row, describe.DataCount(seen.Holds, w.Now))
+		state := words.Join("; ", describe.Orphan(&o.Orphan, o.Seen).Row, describe.DataCount(seen.Contents, w.Now))
 		return []string{o.Label(), describe.Noun(o.Type), state, physical}
 	}))
 	for line := range strings.Lines(table.String()) {

@@ -28,13 +28,13 @@ func WhyNotKnown(o record.Output) string {
 }
 
 // Outputs shows the outputs that a deploy left.
-func (pg Page) Outputs(e *record.Run) string {
+func (pg Page) Outputs(run *record.Run) string {
 	w := pg.open()
-	w.line(bold, e.Stack.String(), "  as of ", e.ID, ", ", words.Stamp(cmp.Or(e.Ended, e.Began)))
-	if len(e.Outputs) == 0 {
+	w.line(bold, run.Stack.String(), "  as of ", run.ID, ", ", words.Stamp(cmp.Or(run.Ended, run.Began)))
+	if len(run.Outputs) == 0 {
 		w.para(0, plain, "No outputs.")
 	}
-	outputs := e.Outputs
+	outputs := run.Outputs
 	if pg.Brief {
 		own, generated := describe.SplitOutputs(outputs)
 		outputs = slices.Concat(own, generated)

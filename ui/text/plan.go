@@ -333,7 +333,7 @@ func (w *page) searchable(t tone, text string) {
 
 func changes(it *plan.Item) bool { return it.Action != action.Noop }
 
-func losesData(it *plan.Item) bool { return slices.Contains(it.Needs, plan.GrantDataLoss) }
+func losesData(it *plan.Item) bool { return slices.Contains(it.Needs, plan.ApprovalDataLoss) }
 
 // mayBeCut reports whether a long section may end in a count. Whatever deletes or opens something is listed whole.
 func mayBeCut(s describe.Section) bool {

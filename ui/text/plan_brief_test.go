@@ -14,7 +14,7 @@ import (
 func TestOnATerminalAnEditHasItsDiffOnlyIfItsLineCannotSayIt(t *testing.T) {
 	rows := func(old, new string) string {
 		field := diff.Field{Path: "Setting", Verdict: diff.Differs, Recorded: value.Of(old), Observed: value.Of(old), Desired: value.Of(new)}
-		it := plan.Item{ID: "Jobs", Type: "AWS::SQS::Queue", Action: action.Update, Needs: []plan.Grant{plan.GrantChange}, Fields: []diff.Field{field}}
+		it := plan.Item{ID: "Jobs", Type: "AWS::SQS::Queue", Action: action.Update, Needs: []plan.Approval{plan.ApprovalChange}, Fields: []diff.Field{field}}
 		page := Page{Brief: true, Preview: true}.Plan(alone(&plan.Plan{Verb: plan.VerbDeploy, Items: []plan.Item{it}}), command.Advice{})
 		_, rows, _ := strings.Cut(page, "\n")
 		return rows

@@ -17,14 +17,14 @@ func wordy(path string) plan.Entry {
 	p := &plan.Plan{Stack: stack, Verb: plan.VerbDeploy}
 	for i := range 50 {
 		p.Items = append(p.Items, plan.Item{ID: fmt.Sprint("Item", i), Type: fmt.Sprint("T::Kind", i), Action: action.Delete,
-			Physical: strings.Repeat("x", 200), Needs: []plan.Grant{plan.GrantDelete}})
+			Physical: strings.Repeat("x", 200), Needs: []plan.Approval{plan.ApprovalDelete}})
 	}
 	return plan.Entry{Path: path, Plan: p}
 }
 
 func TestAnAppFitsOneCommentAndNoStackCrowdsOutALoss(t *testing.T) {
 	loss := plan.Entry{Path: "Last", Plan: &plan.Plan{Stack: stack, Verb: plan.VerbDeploy, Items: []plan.Item{
-		{ID: "Orders", Type: "T::Table", Action: action.Delete, Loss: "items", Needs: []plan.Grant{plan.GrantDelete, plan.GrantDataLoss}},
+		{ID: "Orders", Type: "T::Table", Action: action.Delete, Loss: "items", Needs: []plan.Approval{plan.ApprovalDelete, plan.ApprovalDataLoss}},
 	}}}
 	for _, stacks := range []int{2, 10, 70} {
 		var r describe.PlanSet

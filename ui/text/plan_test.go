@@ -16,7 +16,7 @@ func TestDeletesAreNeverFolded(t *testing.T) {
 	p := samplePlan()
 	for i := range foldAbove + 30 {
 		p.Items = append(p.Items, plan.Item{ID: "F", Type: "Std::FS::File", Action: action.Create, Desired: value.Map{"Content": value.Of(i)}},
-			plan.Item{ID: "D", Type: "Std::FS::File", Action: action.Delete, Needs: []plan.Grant{plan.GrantDelete}})
+			plan.Item{ID: "D", Type: "Std::FS::File", Action: action.Delete, Needs: []plan.Approval{plan.ApprovalDelete}})
 	}
 	got := Page{}.Plan(alone(p), command.Advice{})
 	if n := strings.Count(got, "-  delete   D"); n != foldAbove+30 {
@@ -40,10 +40,10 @@ func TestASensitiveValueIsNeverShown(t *testing.T) { // S32
 
 // The parts of an ID are joined by "|", which a shell takes for a pipe.
 func TestFlagsCanBePasted(t *testing.T) {
-	for g, want := range map[plan.Grant]string{plan.GrantAdopt: "--take-over 'Web=a1|b2'", plan.GrantReclaim: "--decide 'Web=reclaim:a1|b2'"} {
-		p := &plan.Plan{Items: []plan.Item{{ID: "Web", Action: action.Adopt, Physical: "a1|b2", Needs: []plan.Grant{g}}}}
+	for approval, want := range map[plan.Approval]string{plan.ApprovalAdopt: "--take-over 'Web=a1|b2'", plan.ApprovalReclaim: "--decide 'Web=reclaim:a1|b2'"} {
+		p := &plan.Plan{Items: []plan.Item{{ID: "Web", Action: action.Adopt, Physical: "a1|b2", Needs: []plan.Approval{approval}}}}
 		if got := (Page{}).Plan(alone(p), command.Advice{}); !strings.Contains(got, want+"\n") {
-			t.Errorf("%s: %q, want %q", g, got, want)
+			t.Errorf("%s: %q, want %q", approval, got, want)
 		}
 	}
 }

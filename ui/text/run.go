@@ -30,19 +30,19 @@ const timelineRoom = 20
 const fewSteps = 30
 
 // Run tells one run: who ran it, why it failed, its timeline, what it changed, and its decisions and steps. lock may be nil.
-func (pg Page) Run(e *record.Run, lock *workspace.Lock, past *stackinfo.Past) string {
+func (pg Page) Run(run *record.Run, lock *workspace.Lock, past *stackinfo.Past) string {
 	past = redact.Apply(pg.Mask, past)
-	e = redact.Apply(pg.Mask, e)
-	story := describe.Tell(describe.Run{Timeline: past.Timeline(), Live: lock.Runs(e), Now: pg.Now, Review: describe.ReviewOfRun(past.Plan)})
+	run = redact.Apply(pg.Mask, run)
+	story := describe.Tell(describe.Run{Timeline: past.Timeline(), Live: lock.Runs(run), Now: pg.Now, Review: describe.ReviewOfRun(past.Plan)})
 	w := pg.open()
-	w.runHead(e, lock)
+	w.runHead(run, lock)
 	w.problems(story)
-	w.storedCaveats(e.Caveats, past.Plan)
+	w.storedCaveats(run.Caveats, past.Plan)
 	w.timeline(story)
-	w.para(2, faint, describe.Gaps(e, past))
+	w.para(2, faint, describe.Gaps(run, past))
 	w.changed(story)
 	if story.Cause == nil {
-		w.outputs(lists.Map(e.Outputs, func(o record.Output) plan.Output {
+		w.outputs(lists.Map(run.Outputs, func(o record.Output) plan.Output {
 			return plan.Output{Name: o.Name, Value: o.Value, Encrypted: o.Encrypted}
 		}))
 	}
@@ -52,25 +52,25 @@ func (pg Page) Run(e *record.Run, lock *workspace.Lock, past *stackinfo.Past) st
 }
 
 // Steps lists what a run wrote to the journal, and the decisions that it applied.
-func (pg Page) Steps(e *record.Run, lock *workspace.Lock, journal stackinfo.Journal) string {
+func (pg Page) Steps(run *record.Run, lock *workspace.Lock, journal stackinfo.Journal) string {
 	w := pg.open()
-	w.runHead(e, lock)
+	w.runHead(run, lock)
 	w.decisions(journal.Decisions)
 	w.steps(journal.Steps, "steps")
 	return w.String()
 }
 
-func (w *page) runHead(e *record.Run, lock *workspace.Lock) {
-	w.line(bold, words.Join("  ", e.ID, verbOf(e), e.Stack.String()))
+func (w *page) runHead(run *record.Run, lock *workspace.Lock) {
+	w.line(bold, words.Join("  ", run.ID, verbOf(run), run.Stack.String()))
 	f := w.labelledLines(2, 10)
-	f.addf("by", "%s, pid %d", describe.Who(e.Owner), e.Owner.PID)
-	f.add("began", words.Stamp(e.Began))
-	end, t := endOf(e, describe.Ended(e), lock)
+	f.addf("by", "%s, pid %d", describe.Who(run.Owner), run.Owner.PID)
+	f.add("began", words.Stamp(run.Began))
+	end, t := endOf(run, describe.Ended(run), lock)
 	f.toned(t, "end", end)
-	f.add("template", e.Template)
-	f.add("commit", describe.Commit(e).Full)
-	f.add("subject", describe.CommitStory(e.Basis.Git))
-	f.add("plan", words.Short(e.Plan))
+	f.add("template", run.Template)
+	f.add("commit", describe.Commit(run).Full)
+	f.add("subject", describe.CommitStory(run.Basis.Git))
+	f.add("plan", words.Short(run.Plan))
 }
 
 // problems starts with the cause, and has the whole reason of everything that went wrong.

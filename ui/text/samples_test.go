@@ -29,11 +29,11 @@ func samplePlan() *plan.Plan {
 		NoteCodes: []words.Code{words.BadRecord},
 		Items: []plan.Item{
 			{ID: "OrdersTick", Type: "AWS::Events::Rule", Action: action.Create, Gen: 1, Name: "orders-prod-OrdersTick-51c0aa01",
-				Needs: []plan.Grant{plan.GrantChange},
+				Needs: []plan.Approval{plan.ApprovalChange},
 				Desired: value.Map{"ScheduleExpression": value.Of("rate(5 minutes)"), "Password": value.Of("hunter2").AsSensitive(),
 					"RoleArn": value.Wait("OrdersRole.Arn")}},
 			{ID: "OrdersFn", Type: "AWS::Lambda::Function", Action: action.Update, Gen: 1, Physical: "orders-prod-OrdersFn-1d77ab02",
-				Why: words.Messages{words.ChangesSettings.With("2 properties")}, Needs: []plan.Grant{plan.GrantChange},
+				Why: words.Messages{words.ChangesSettings.With("2 properties")}, Needs: []plan.Approval{plan.ApprovalChange},
 				Calls: []string{"UpdateFunctionConfiguration"}, Fields: []diff.Field{
 					{Path: "Timeout", Verdict: diff.Differs, Desired: value.Of(30), Observed: value.Of(10)},
 					{Path: "Description", Verdict: diff.Differs, Desired: value.Of("orders intake"),
@@ -49,7 +49,7 @@ func samplePlan() *plan.Plan {
 			{ID: "OrdersTable", Type: "AWS::DynamoDB::Table", Action: action.Replace, Order: plan.DeleteFirst, Gen: 2, Physical: "orders",
 				Why: words.Messages{words.Immutable.With("key")}, Cause: []value.Path{"KeySchema"}, OldFate: words.DeletedFirst.With("orders").String(),
 				Loss: "items", Lost: words.Messages{words.LosesCountedData.With("items", 1204)},
-				Needs: []plan.Grant{plan.GrantChange, plan.GrantReplace, plan.GrantDeleteFirst, plan.GrantDataLoss}},
+				Needs: []plan.Approval{plan.ApprovalChange, plan.ApprovalReplace, plan.ApprovalDeleteFirst, plan.ApprovalDataLoss}},
 			{ID: "OrdersRole", Type: "AWS::IAM::Role", Action: action.Noop, Gen: 1, Physical: "orders-prod-OrdersRole-7f3a9c21"},
 		},
 		Outputs: []plan.Output{{Name: "Url", Value: value.Wait("OrdersApi.ApiEndpoint")}},

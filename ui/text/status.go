@@ -201,13 +201,13 @@ func unfinishedDestroy(s *stackinfo.Status) string {
 	return ""
 }
 
-func (pg Page) lastRun(e *record.Run) string {
+func (pg Page) lastRun(run *record.Run) string {
 	switch {
-	case e == nil:
+	case run == nil:
 		return "never run"
-	case e.Ended.IsZero():
-		return fmt.Sprintf("%s %s began %s, no end recorded", describe.Verb(e), e.ID, words.Age(pg.Now, e.Began))
+	case run.Ended.IsZero():
+		return fmt.Sprintf("%s %s began %s, no end recorded", describe.Verb(run), run.ID, words.Age(pg.Now, run.Began))
 	default:
-		return fmt.Sprintf("%s %s ended %s: %s", describe.Verb(e), e.ID, words.Age(pg.Now, e.Ended), resultOf(e))
+		return fmt.Sprintf("%s %s ended %s: %s", describe.Verb(run), run.ID, words.Age(pg.Now, run.Ended), resultOf(run))
 	}
 }

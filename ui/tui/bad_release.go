@@ -160,9 +160,9 @@ func (s *series) replaceBy(back *planScreen, p *runner.Proposal) {
 	}
 	for _, part := range p.Parts {
 		st := back.stacks[slices.IndexFunc(back.stacks, func(st *stackPlan) bool { return st.step == part.Step })]
-		granted := plan.GrantsOf(p.Approvals(part))
+		given := plan.ApprovalsOf(p.ApprovedItems(part))
 		for _, it := range st.itemsWhere((*plan.Item).CanRun) {
-			st.ticked[it] = granted.Covers(it)
+			st.ticked[it] = given.Covers(it)
 		}
 	}
 	back.arrange()

@@ -122,7 +122,7 @@ func (w *world) deployCreates(file string, resources ...string) {
 	var r rig.Consent
 	for _, it := range c.Plan.Items {
 		if it.Action == action.Create {
-			r.Approvals = append(r.Approvals, plan.Approval{ID: it.ID, Gen: it.Gen, Grants: it.Needs})
+			r.Approvals = append(r.Approvals, plan.ApprovedItem{ID: it.ID, Gen: it.Gen, Approvals: it.Needs})
 		}
 	}
 	_, err := rig.Apply(w.Context(), a, c, r, prepare.Control{})

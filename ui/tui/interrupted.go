@@ -46,10 +46,10 @@ type interruptedRelease struct {
 }
 
 // A stepList has the steps of a release, or of its automatic rollbacks. A resource needs two rows if one attempt has
-// changed it and the next has not finished a further change. Such rows are in different layers.
+// changed it and the next has not finished a further change. Such rows are in different levels.
 type stepList struct {
 	*repair.Listing
-	layers []*editList // one for each of Listing.Layers, and at least one
+	levels []*editList // one for each of Listing.Levels, and at least one
 }
 
 func readInterrupted(ctx context.Context, a *app.App, run *record.Run) (*interruptedRelease, error) {
@@ -93,8 +93,8 @@ func readStepList(ctx context.Context, a *app.App, run *record.Run) (l stepList,
 	if err != nil {
 		return stepList{}, err
 	}
-	for _, plans := range lists.Or(l.Layers, []plan.Bundle{nil}) {
-		l.layers = append(l.layers, storedEditList(ctx, a, plans))
+	for _, plans := range lists.Or(l.Levels, []plan.Bundle{nil}) {
+		l.levels = append(l.levels, storedEditList(ctx, a, plans))
 	}
 	return l, nil
 }
@@ -113,8 +113,8 @@ func (r *interruptedRelease) check(ctx context.Context, a *app.App, known []reco
 // show shows the stored steps with what AWS has said about them.
 func (l *stepList) show(checked []repair.Step) {
 	steps := l.With(checked)
-	for layer, edits := range l.layers {
-		edits.showSteps(lists.Filter(steps, func(s repair.Step) bool { return s.Layer == layer }))
+	for level, edits := range l.levels {
+		edits.showSteps(lists.Filter(steps, func(s repair.Step) bool { return s.Level == level }))
 	}
 }
 

@@ -202,7 +202,7 @@ func (s *logsScreen) facts() []widget.Span {
 	switch {
 	case s.failure != nil:
 		return []widget.Span{bad("stopped")}
-	case s.pager.Held():
+	case s.pager.IsScrolledBack():
 		return []widget.Span{warn("paused" + counted(", %d new", s.feed.unshown)), errorCount}
 	case !s.latest.CaughtUp:
 		return []widget.Span{info(widget.Spinning + " reading"), errorCount}
@@ -241,7 +241,7 @@ func (s *logsScreen) keys() widget.Keys {
 	}
 	return widget.Keys{
 		widget.Key{Names: "r", Word: "retry", Help: "read the logs again", Do: retry}.InFooterIf(s.failure != nil),
-		widget.Key{Names: "G end", Word: "follow", Help: "follow again", Do: s.pager.Release}.InFooterIf(s.pager.Held()),
+		widget.Key{Names: "G end", Word: "follow", Help: "follow again", Do: s.pager.Release}.InFooterIf(s.pager.IsScrolledBack()),
 		{Names: "tab", Word: "errors", Help: "errors, the newest first", Do: previousError},
 		raw,
 	}

@@ -171,7 +171,7 @@ func (f *logFeed) keptSince() time.Time {
 
 // show gives the pager its lines, if anything has changed. closing follows the last row.
 func (f *logFeed) show(layout logLayout, closing widget.Text) {
-	catchesUp := f.isStale && !f.pager.Held()
+	catchesUp := f.isStale && !f.pager.IsScrolledBack()
 	sameClosing := slices.EqualFunc(closing, f.closing, func(a, b widget.Line) bool { return slices.Equal(a.Spans, b.Spans) })
 	if !catchesUp && layout == f.layout && sameClosing {
 		return
@@ -229,7 +229,7 @@ func (f *logFeed) errorInView() string {
 	if len(failures) == 0 {
 		return ""
 	}
-	if !f.pager.Held() {
+	if !f.pager.IsScrolledBack() {
 		slices.Reverse(failures)
 	}
 	return strings.Join(describe.LogLines(failures[0].summary.Text), "\n")

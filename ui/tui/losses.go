@@ -44,7 +44,7 @@ func (m *model) wordFor(ids []record.StackID, reviewed int) string {
 // needsWord reports whether what the stack would send loses data.
 func (s *stackPlan) needsWord() bool {
 	return slices.ContainsFunc(s.selection.Ready, func(it *plan.Item) bool {
-		return it.NeedsStackName(it.Needs, plan.InUI) || (s.mayReplace[it] && it.NeedsStackName(it.ReplacementGrants(), plan.InUI))
+		return it.NeedsStackName(it.Needs, plan.InUI) || (s.mayReplace[it] && it.NeedsStackName(it.ReplacementApprovals(), plan.InUI))
 	})
 }
 
@@ -58,7 +58,7 @@ func (s *stackPlan) countLosses() {
 		if len(holds) == 0 || !isOnScreen {
 			return
 		}
-		s.holds = holds
+		s.contents = holds
 		for _, row := range s.rowOf {
 			row.detail = nil
 		}
@@ -74,7 +74,7 @@ func (s *planScreen) withContents(e *describe.Entry, text string) string {
 	if e.Class != describe.LosesData || s.whole.IsForecast() {
 		return text
 	}
-	return e.WithContents(text, func(part *describe.Entry) resource.DataCount { return s.stackOf[part.Stack].holds[part.Item()] }, s.now())
+	return e.WithContents(text, func(part *describe.Entry) resource.DataCount { return s.stackOf[part.Stack].contents[part.Item()] }, s.now())
 }
 
 // countLosses counts what the chosen answers would destroy, for the question that is about to open.

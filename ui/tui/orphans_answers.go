@@ -70,7 +70,7 @@ func (s *orphansScreen) answersOf(o *plan.CheckedOrphan) (out []*answer) {
 // onlyDropsRecord reports whether the removal of an orphan deletes nothing in AWS, because its resource does not exist
 // or a policy retains it.
 func onlyDropsRecord(o *plan.CheckedOrphan) bool {
-	return o.Tombstone == nil && !slices.Contains(o.Removal.Needs, plan.GrantDelete)
+	return o.Tombstone == nil && !slices.Contains(o.Removal.Needs, plan.ApprovalDelete)
 }
 
 func (s *orphansScreen) effect(o *plan.CheckedOrphan, to action.Kind) describe.Text {
@@ -85,7 +85,7 @@ func (s *orphansScreen) effect(o *plan.CheckedOrphan, to action.Kind) describe.T
 		}
 	case to == action.Delete:
 		t.Full = "Deletes " + o.Name()
-		if data := s.app.Types.Data(o.Type); o.Removal.Asks(plan.GrantDataLoss) {
+		if data := s.app.Types.Data(o.Type); o.Removal.Asks(plan.ApprovalDataLoss) {
 			t.Full += " with " + strings.ToUpper(words.All(data))
 		}
 		t.Full += ". This cannot be undone."
@@ -126,11 +126,11 @@ func (s *orphansScreen) consequence(o *plan.CheckedOrphan, to action.Kind) strin
 		return describe.LetGoEffect(namesStayingWith(o))
 	case to != action.Delete:
 		return orphanConsequences[to]
-	case slices.Contains(o.Removal.Needs, plan.GrantDataLoss):
+	case slices.Contains(o.Removal.Needs, plan.ApprovalDataLoss):
 		return describe.Deletion(cmp.Or(s.app.Types.Data(o.Type), "its data"))
 	case o.Removal.Marks.IsEmpty:
 		return "deletes it, if it is still empty"
-	case slices.Contains(o.Removal.Needs, plan.GrantDelete):
+	case slices.Contains(o.Removal.Needs, plan.ApprovalDelete):
 		return describe.Deletion("")
 	case o.Removal.Action == action.Retain:
 		return describe.LetGoEffect(nil)

@@ -24,10 +24,10 @@ func (s *orphansScreen) commandLine() string {
 		if d, ok := o.Decision(to, &o.Seen); ok {
 			args = []string{"recover", stack, "--decide", decision(d, o.Names)}
 		} else if to == action.Delete {
-			args = append(args, o.Removal.Approvals(nil)...)
+			args = append(args, o.Removal.FlagsBeyond(nil)...)
 		} else if to == action.Abandon {
 			only := strings.Join(lists.Map(o.LetGo, itemID), ",")
-			args = slices.Concat([]string{"destroy", stack, "--only", only, "--yes"}, o.LetGo[0].Approvals(nil))
+			args = slices.Concat([]string{"destroy", stack, "--only", only, "--yes"}, o.LetGo[0].FlagsBeyond(nil))
 		}
 		return s.app.Line(append(args, prepare.ScopeArgs(o.Stack.Scope)...)...)
 	})

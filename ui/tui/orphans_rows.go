@@ -69,11 +69,11 @@ func (s *orphansScreen) orphanRow(same []*topic) widget.Row {
 	row := s.row(same)
 	row.Cells = s.age(t.orphan.Since)
 	row.OneLine = true
-	holds := describe.DataCount(t.orphan.Seen.Holds, s.now())
+	holds := describe.DataCount(t.orphan.Seen.Contents, s.now())
 	switch {
 	case t.group != leftOver:
 		row.Text = words.Join("; ", t.Row, holds)
-	case t.orphan.Seen.Holds.LastWrite.IsZero():
+	case t.orphan.Seen.Contents.LastWrite.IsZero():
 		row.Text = words.Join("; ", holds, t.Row)
 	default: // There is no room for the reason, which the detail has.
 		row.Text = holds
@@ -103,7 +103,7 @@ func (s *orphansScreen) orphanRow(same []*topic) widget.Row {
 // mustBeEmptied reports whether an orphan's delete is blocked, and AWS would refuse it for its contents.
 func (s *orphansScreen) mustBeEmptied(o *plan.CheckedOrphan) bool {
 	schema, isKnown := s.app.Types.Lookup(o.Type)
-	return isKnown && schema.Obstacles && o.Seen.Holds.Count > 0 && len(o.Users) == 0 && whyNoDelete(o) != ""
+	return isKnown && schema.Obstacles && o.Seen.Contents.Count > 0 && len(o.Users) == 0 && whyNoDelete(o) != ""
 }
 
 // rowsBelowStack returns the indented rows of some topics.
@@ -134,7 +134,7 @@ func (s *orphansScreen) rowsOfLeftovers(own []*topic) []widget.Row {
 	if s.isDestroyed(st) {
 		state = "destroyed"
 	}
-	if empty := len(lists.Filter(own, func(t *topic) bool { return t.orphan.Seen.Holds.IsEmpty() })); empty > 0 {
+	if empty := len(lists.Filter(own, func(t *topic) bool { return t.orphan.Seen.Contents.IsEmpty() })); empty > 0 {
 		state += fmt.Sprintf("; %d of %d empty", empty, len(own))
 	}
 	row := widget.Row{Key: "leftovers of " + st.ID.String(), Mark: boxOf(own...), Name: st.word, Type: "stack", Text: state,

@@ -32,7 +32,7 @@ func (s *stackPlan) itemChoices(it *plan.Item) []choice {
 	if it.MayAcceptFailure() && s.plan.Verb == plan.VerbDeploy {
 		return s.failureChoices(it)
 	}
-	if it.ReplacementGrants() != nil {
+	if it.ReplacementApprovals() != nil {
 		return s.replacementChoices(it)
 	}
 	if it.Action == action.Replace && it.CanRun() && it.NeedsStackName(it.Needs, plan.InUI) {
@@ -63,8 +63,8 @@ func (s *stackPlan) replacementChoices(it *plan.Item) []choice {
 	return []choice{
 		{purpose: describe.ToKeep, name: "only change", effect: "stops if it must be replaced", chosen: !s.mayReplace[it], do: func() { allow(false) }},
 		{purpose: describe.ToReplace, name: "may replace", effect: s.replacementCost(it), chosen: s.mayReplace[it], do: func() {
-			needsName := func(g plan.Grant) bool { return it.ConsentFor(g, plan.InUI) >= plan.OwnName }
-			if slices.ContainsFunc(slices.Concat(it.Needs, it.ReplacementGrants()), needsName) {
+			needsName := func(approval plan.Approval) bool { return it.ConsentFor(approval, plan.InUI) >= plan.OwnName }
+			if slices.ContainsFunc(slices.Concat(it.Needs, it.ReplacementApprovals()), needsName) {
 				s.askRowName(it, capital(s.replacementCost(it))+". "+cost(it), func() { allow(true) })
 			} else {
 				allow(true)
@@ -75,16 +75,16 @@ func (s *stackPlan) replacementChoices(it *plan.Item) []choice {
 
 // mayLoseData reports whether the replacement that an update may turn into would lose data.
 func mayLoseData(it *plan.Item) bool {
-	return slices.Contains(it.ReplacementGrants(), plan.GrantDataLoss)
+	return slices.Contains(it.ReplacementApprovals(), plan.ApprovalDataLoss)
 }
 
 func (s *stackPlan) replacementCost(it *plan.Item) string {
 	var data string
 	if mayLoseData(it) {
-		data = " with its data (" + describe.Contents(s.holds[it], s.app.Types.Data(it.Type), s.now()) + ")"
+		data = " with its data (" + describe.Contents(s.contents[it], s.app.Types.Data(it.Type), s.now()) + ")"
 	}
 	var unguarded string
-	if slices.Contains(it.ReplacementGrants(), plan.GrantUnguarded) {
+	if slices.Contains(it.ReplacementApprovals(), plan.ApprovalUnguarded) {
 		unguarded = ", without the policies or the cfn-init of its template"
 	}
 	return fmt.Sprintf("if needed, deletes the %s%s and creates a new one%s", describe.Noun(it.Type), data, unguarded)

@@ -27,7 +27,7 @@ func (s *stackPlan) failureChoices(it *plan.Item) []choice {
 		first.effect = "it ends as blocked"
 	}
 	choices := []choice{first}
-	if it.ReplacementGrants() != nil {
+	if it.ReplacementApprovals() != nil {
 		choices = append(choices, s.replacementChoices(it)[1:]...)
 	}
 	accept := choice{purpose: describe.ToTakeOver, name: "accept it", effect: "only if you have checked that it works",

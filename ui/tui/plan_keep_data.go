@@ -31,7 +31,7 @@ type letGoAnswers struct {
 // dataChoices returns the answers for an item, or nil unless it can be let go.
 func (s *stackPlan) dataChoices(it *plan.Item) []choice {
 	stay := s.whatStaysWith(it)
-	if stay == nil && !slices.Contains(it.Needs, plan.GrantLetGo) {
+	if stay == nil && !slices.Contains(it.Needs, plan.ApprovalLetGo) {
 		return nil
 	}
 	return s.keepChoices(it, stay)
@@ -39,7 +39,7 @@ func (s *stackPlan) dataChoices(it *plan.Item) []choice {
 
 // keepChoices returns the answers of describe.KeepAnswers.
 func (s *stackPlan) keepChoices(it *plan.Item, stay []string) []choice {
-	isLetGo := slices.Contains(it.Needs, plan.GrantLetGo)
+	isLetGo := slices.Contains(it.Needs, plan.ApprovalLetGo)
 	return lists.Map(describe.KeepAnswers(s.outline.Entry(it), s.app.Types.Data(it.Type), stay), func(a describe.RowAnswer) choice {
 		keeps := a.Kind == describe.AnswerLeaveOut
 		setTick := func() { s.setTicks([]*plan.Item{it}, !keeps) }
@@ -108,7 +108,7 @@ func (s *stackPlan) carryTicksOverLetGo(old *review) {
 			s.ticked[it] = it.LetsGo()
 			delete(s.declined, it)
 		}
-		if slices.Contains(it.Needs, plan.GrantLetGo) != slices.Contains(before.Needs, plan.GrantLetGo) {
+		if slices.Contains(it.Needs, plan.ApprovalLetGo) != slices.Contains(before.Needs, plan.ApprovalLetGo) {
 			answered = it
 		}
 	}

@@ -239,7 +239,7 @@ func TestAKilledDeployAddsNoOrphanAndHidesNone(t *testing.T) {
 
 func TestAFinishedRowAnnouncesNoWait(t *testing.T) {
 	queue := plan.Item{ID: "Jobs", Type: "AWS::SQS::Queue"}
-	queue.Act(action.Wait, plan.GrantChange, words.ReadIsLate.With("VisibilityTimeout"))
+	queue.Act(action.Wait, plan.ApprovalChange, words.ReadIsLate.With("VisibilityTimeout"))
 	review := describe.NewReview(describe.Alone(&plan.Plan{Verb: plan.VerbRollback, Items: []plan.Item{queue}}))
 	edit := newEditList(review, func(*describe.Entry) bool { return false }).edits[0]
 	for stage, want := range map[describe.Stage]string{

@@ -88,7 +88,7 @@ func stepsOfRelease(ctx context.Context, a *app.App, run plannedRun) ([]repair.S
 
 func storedRun(ctx context.Context, a *app.App, stack record.StackID, id string) (*record.Run, error) {
 	runs, err := a.Runs(ctx, stack)
-	at := slices.IndexFunc(runs, func(e record.Run) bool { return e.ID == id })
+	at := slices.IndexFunc(runs, func(run record.Run) bool { return run.ID == id })
 	if at < 0 {
 		return nil, cmp.Or(err, fmt.Errorf("the store has no run %s of %s", id, stack.Name))
 	}

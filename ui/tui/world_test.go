@@ -197,7 +197,7 @@ func (w *world) begin(ctx context.Context, user, file string) (wait func()) {
 func (w *world) apply(ctx context.Context, a *app.App, c *prepare.Change) (wait func()) {
 	r := rig.Consent{Run: command.Run{Strict: true}}
 	for _, it := range c.Plan.Items {
-		r.Approvals = append(r.Approvals, plan.Approval{ID: it.ID, Gen: it.Gen, Grants: it.Needs})
+		r.Approvals = append(r.Approvals, plan.ApprovedItem{ID: it.ID, Gen: it.Gen, Approvals: it.Needs})
 	}
 	var running sync.WaitGroup
 	running.Go(func() {

@@ -22,10 +22,10 @@ func revisions(n int) (items []plan.Item) {
 
 // S25, S63
 func TestASuggestedCommandNamesItsApprovalsAndItsLosses(t *testing.T) {
-	found := plan.Item{ID: "Logs", Action: action.Reclaim, Physical: "/shop", Needs: []plan.Grant{plan.GrantReclaim}}
+	found := plan.Item{ID: "Logs", Action: action.Reclaim, Physical: "/shop", Needs: []plan.Approval{plan.ApprovalReclaim}}
 	failed := plan.Item{ID: "Api", Action: action.Update, HasFailed: true, Incomplete: "no capacity"}
 	failedWithData := failed
-	failedWithData.MayNeed = []plan.Grant{plan.GrantReplace, plan.GrantDataLoss}
+	failedWithData.MayNeed = []plan.Approval{plan.ApprovalReplace, plan.ApprovalDataLoss}
 	preview := removalWithData("Orders")
 	preview.Disposable = true
 	throwaway := command.Invocation{Verb: command.Destroy, Inputs: command.Inputs{Throwaway: "shop"}}

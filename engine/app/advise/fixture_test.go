@@ -39,7 +39,7 @@ func deployOf(items ...plan.Item) *prepare.Change {
 }
 
 func create(id string, after ...string) plan.Item {
-	return plan.Item{ID: id, Gen: 1, Action: action.Create, Needs: []plan.Grant{plan.GrantChange}, DependsOn: after}
+	return plan.Item{ID: id, Gen: 1, Action: action.Create, Needs: []plan.Approval{plan.ApprovalChange}, DependsOn: after}
 }
 
 func blocked(id string) plan.Item {
@@ -47,12 +47,12 @@ func blocked(id string) plan.Item {
 }
 
 func removal(id string) plan.Item {
-	return plan.Item{ID: id, Gen: 1, Action: action.Delete, Removal: true, Calls: []string{"Delete"}, Needs: []plan.Grant{plan.GrantDelete}}
+	return plan.Item{ID: id, Gen: 1, Action: action.Delete, Removal: true, Calls: []string{"Delete"}, Needs: []plan.Approval{plan.ApprovalDelete}}
 }
 
 func removalWithData(id string) plan.Item {
 	it := removal(id)
-	it.Need(plan.GrantDataLoss)
+	it.Need(plan.ApprovalDataLoss)
 	it.Loss = "its items"
 	return it
 }

@@ -29,7 +29,7 @@ func (a *Adviser) addLettingGo(ctx context.Context, advice *command.Suggestions,
 		return
 	}
 	merged := rewritten.Merged()
-	answered := lists.Where(merged.Items, func(it *plan.Item) bool { return slices.Contains(it.Needs, plan.GrantLetGo) })
+	answered := lists.Where(merged.Items, func(it *plan.Item) bool { return slices.Contains(it.Needs, plan.ApprovalLetGo) })
 	stay := slices.Concat(answered, lists.Where(merged.Items, (*plan.Item).LetsGo)) // The data is listed before its parts.
 	table := merged.Names()
 	names := lists.Unique(lists.Map(stay, func(it *plan.Item) string { return table.Typed(it.ID) }))
@@ -100,7 +100,7 @@ func (a *Adviser) insteadOfLosingRollback(ctx context.Context, rollbacks command
 	merged := plans.Merged()
 	losing := lists.Where(merged.Items, func(it *plan.Item) bool {
 		destroys := it.DeletesObject() || it.Action == action.Replace
-		return destroys && slices.Contains(it.Needs, plan.GrantDataLoss)
+		return destroys && slices.Contains(it.Needs, plan.ApprovalDataLoss)
 	})
 	hasHarmless := slices.ContainsFunc(rollbacks, func(s command.Suggestion) bool { return s.Loses == "" })
 	if merged.Verb != plan.VerbRollback || len(losing) == 0 || hasHarmless {

@@ -18,7 +18,7 @@ func (a *Adviser) reclaimedAfterLetGo(ctx context.Context, p prospect) (names []
 	if len(p.inv.TakeOver) > 0 {
 		return nil
 	}
-	needsApproval := func(it *plan.Item) bool { return slices.Contains(it.Needs, plan.GrantReclaim) }
+	needsApproval := func(it *plan.Item) bool { return slices.Contains(it.Needs, plan.ApprovalReclaim) }
 	for _, part := range p.parts {
 		reclaims := lists.Where(part.Plan.Items, needsApproval)
 		if len(reclaims) == 0 {

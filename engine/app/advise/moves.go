@@ -371,13 +371,13 @@ func partsOfRenames(p *plan.Plan) map[record.Move]bool {
 	return parts
 }
 
-// WithLastingSuggestions returns p without the suggested moves that a run with these grants would make obsolete by
+// WithLastingSuggestions returns p without the suggested moves that a run with these approvals would make obsolete by
 // creating the new resource.
-func WithLastingSuggestions(p *plan.Plan, given plan.Grants) *plan.Plan {
+func WithLastingSuggestions(p *plan.Plan, given plan.Approvals) *plan.Plan {
 	if len(p.Suggestions()) == 0 {
 		return p
 	}
-	held := p.HeldBack(given.Covers)
+	held := p.Waiting(given.Covers)
 	overtaken := map[record.Move]bool{}
 	for i := range p.Items {
 		it := &p.Items[i]
@@ -390,7 +390,7 @@ func WithLastingSuggestions(p *plan.Plan, given plan.Grants) *plan.Plan {
 }
 
 // withoutAnswered returns p without the suggested moves that the user has rejected by approving the removal by name.
-func withoutAnswered(p *plan.Plan, given plan.Grants) *plan.Plan {
+func withoutAnswered(p *plan.Plan, given plan.Approvals) *plan.Plan {
 	return withoutSuggestionsOf(p, func(it *plan.Item) bool { return IsTurnedDown(it, given) })
 }
 
@@ -408,8 +408,8 @@ func withoutSuggestionsOf(p *plan.Plan, fits func(*plan.Item) bool) *plan.Plan {
 
 // IsTurnedDown reports whether the user has approved an item's removal by name, which confirms that the resource was not
 // renamed.
-func IsTurnedDown(it *plan.Item, given plan.Grants) bool {
-	isNamed := given.Has(it.ID, plan.GrantDelete) || given.Has(it.ID, plan.GrantDataLoss)
+func IsTurnedDown(it *plan.Item, given plan.Approvals) bool {
+	isNamed := given.Has(it.ID, plan.ApprovalDelete) || given.Has(it.ID, plan.ApprovalDataLoss)
 	return it.Removal && it.CanRun() && isNamed
 }
 
@@ -428,7 +428,7 @@ func withoutSuggestions(p *plan.Plan, dropped map[record.Move]bool) *plan.Plan {
 // MissingFlags returns the flags that the user must add to run the rest of a plan. If an unapproved delete looks like a
 // rename, it returns only the --move flags, because the other approvals depend on the plan with those moves. It suggests
 // no move for a resource whose removal a guard forbids.
-func MissingFlags(given plan.Grants, p *plan.Plan) string {
+func MissingFlags(given plan.Approvals, p *plan.Plan) string {
 	open := withoutSuggestionsOf(withoutAnswered(p, given), func(it *plan.Item) bool { return it.Removal && it.Forbidden() })
 	if !open.Any(func(it *plan.Item) bool { return it.Removal && len(it.LooksMoved) > 0 }) {
 		return given.MissingFlags(p)

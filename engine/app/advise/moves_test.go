@@ -31,7 +31,7 @@ func TestWhatLooksMovedAsksForItsMoveAndNotForItsDelete(t *testing.T) {
 	guessed := withSuggestions(renamed("Carts", "Baskets"), func(s *plan.Suggestion) { s.Guessed = true })
 	for why, c := range map[string]struct {
 		items []plan.Item
-		given plan.Grants
+		given plan.Approvals
 		want  string
 	}{
 		"nothing looks moved":                     {items: []plan.Item{removal("Topic")}, want: "--allow-delete Topic"},
@@ -40,7 +40,7 @@ func TestWhatLooksMovedAsksForItsMoveAndNotForItsDelete(t *testing.T) {
 		"many moves are not spelled out":          {items: renames(6), want: "--move detected"},
 		"a guess is not among the detected moves": {items: slices.Concat(renames(6), guessed), want: "--move detected --move Carts=Baskets"},
 		"no flag moves what a guard keeps":        {items: guarded, want: ""},
-		"the user has allowed the delete by name": {items: renamed("Jobs", "Orders"), given: plan.Grants{"Jobs": {plan.GrantDelete}},
+		"the user has allowed the delete by name": {items: renamed("Jobs", "Orders"), given: plan.Approvals{"Jobs": {plan.ApprovalDelete}},
 			want: "--allow-data-loss Jobs"},
 	} {
 		if got := MissingFlags(c.given, deployOf(c.items...).Plan); got != c.want {

@@ -15,7 +15,7 @@ import (
 
 func TestWhichCommandsFollowAPlan(t *testing.T) {
 	uncertain := plan.Item{ID: "Api", Action: action.Blocked, Reason: verdict.Uncertain, Finding: &recovery.Finding{}}
-	deletesFirst := plan.Item{ID: "Role", Action: action.Replace, Order: plan.DeleteFirst, Needs: []plan.Grant{plan.GrantDeleteFirst}}
+	deletesFirst := plan.Item{ID: "Role", Action: action.Replace, Order: plan.DeleteFirst, Needs: []plan.Approval{plan.ApprovalDeleteFirst}}
 	inDoubt := removal("Topic")
 	inDoubt.MayHaveMoved = true
 	edited := removalWithData("Carts")

@@ -144,7 +144,7 @@ func (ho *Handover) PlanExport(ctx context.Context, s *prepare.Selection, m *pre
 		return nil, ho.trialExportRefusal(ctx, m.ID).AsRefusal()
 	case last < 0:
 		return nil, words.CFNExportNotDeployed.With(m.Path).AsRefusal()
-	case len(runs[last].Basis.Layers) > 0:
+	case len(runs[last].Basis.Overlays) > 0:
 		return nil, words.CFNExportLayered.With(m.Path).AsRefusal()
 	default:
 		e.request.CFNExport = record.CFNExport{Name: deploy.NewExportName(), Of: cmp.Or(newestOnTrial(runs), runs[last].ID)}

@@ -129,7 +129,7 @@ func (v *exportSurvey) blockUntilDeployed(id string, why words.Message) {
 
 // exportedRun returns the index of the deploy that is exported.
 func (v *exportSurvey) exportedRun() int {
-	return slices.IndexFunc(v.runs, func(e record.Run) bool { return e.ID == v.request.CFNExport.Of })
+	return slices.IndexFunc(v.runs, func(run record.Run) bool { return run.ID == v.request.CFNExport.Of })
 }
 
 // bind loads the stored templates of the deploy to export, and builds the stack's resource graph from them.

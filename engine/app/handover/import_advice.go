@@ -114,7 +114,7 @@ func (ho *Handover) importAgain(set *ImportSet, keepStack bool) command.Suggesti
 	if keepStack {
 		return command.Words(append(args, "--keep-stack")...)
 	}
-	return command.Words(append(args, command.Each(plan.GrantUnguarded.Flag(), r.AllowUnguarded)...)...)
+	return command.Words(append(args, command.Each(plan.ApprovalUnguarded.Flag(), r.AllowUnguarded)...)...)
 }
 
 // addFinishing adds the commands that finish an import whose resources are recorded, in their order.
@@ -130,7 +130,7 @@ func (ho *Handover) addFinishing(advice *command.Suggestions, set *ImportSet) {
 		if len(im.stacks) > 0 && im.stacks[0].Protected {
 			advice.Add(stackinfo.Remarked(command.Verbatim(ho.unprotectCommand(im)), words.OnlyToFinish).Losing(im.unprotectingLoses()))
 		}
-		args = append(args, command.Each(plan.GrantUnguarded.Flag(), im.consent)...)
+		args = append(args, command.Each(plan.ApprovalUnguarded.Flag(), im.consent)...)
 		loses = words.Join(", ", loses, im.consentLoses)
 	}
 	line := command.Words(args...)
@@ -173,7 +173,7 @@ func (ho *Handover) endOfTrial(ctx context.Context, set *ImportSet, onTrial []re
 func (ho *Handover) trialExportRefusal(ctx context.Context, id record.StackID) words.Message {
 	obstacles := ho.stackInfo.TrialObstacles(ctx, id)
 	if len(obstacles) > 0 {
-		return words.TrialUnfinishedHeld.With(ho.stackInfo.FinishImportCommand(ctx, id), obstacles)
+		return words.TrialUnfinishedBlocks.With(ho.stackInfo.FinishImportCommand(ctx, id), obstacles)
 	}
 	return words.CFNExportOnTrial.With(ho.stackInfo.FinishImportCommand(ctx, id), ho.adviser.DestroyEach(ctx, ho.adviser.WithTrialImporters(ctx, id)))
 }

@@ -28,7 +28,7 @@ func (ho *Handover) checkInit(im *Import, stacks []*cfn.Stack, allowed []string)
 	if needsNoConsent { // A mistake in reclaim.yaml must not stop such an import.
 		return nil
 	}
-	given, err := ho.runner.Grants(p, command.Invocation{Allow: command.Allow{Yes: true, Unguarded: allowed}})
+	given, err := ho.runner.Approvals(p, command.Invocation{Allow: command.Allow{Yes: true, Unguarded: allowed}})
 	if err != nil {
 		return err
 	}
@@ -38,8 +38,8 @@ func (ho *Handover) checkInit(im *Import, stacks []*cfn.Stack, allowed []string)
 		im.consent = []string{strings.Join(lists.Map(users, func(it *plan.Item) string { return im.qualify(typed(it)) }), ",")}
 		im.consentLoses = stackinfo.LostGuards(p)
 	}
-	if lacking := given.Lacking(p, plan.GrantUnguarded); len(lacking) > 0 {
-		flags := command.Shell(command.Each(plan.GrantUnguarded.Flag(), im.consent)...)
+	if lacking := given.Lacking(p, plan.ApprovalUnguarded); len(lacking) > 0 {
+		flags := command.Shell(command.Each(plan.ApprovalUnguarded.Flag(), im.consent)...)
 		im.blockLastStep(words.ImportStrandsInit.With(strings.Join(lists.Map(lacking, typed), ", "), flags))
 	}
 	return nil
@@ -59,7 +59,7 @@ func initUsers(stacks []*cfn.Stack) (*plan.Plan, error) {
 			declared := t.Declaration(id)
 			it := plan.Item{ID: s.Path + id, Type: s.Resources[id].Type, Construct: declared.Construct, Action: action.Noop}
 			if declared.UsesInit {
-				it.Act(action.Update, plan.GrantUnguarded)
+				it.Act(action.Update, plan.ApprovalUnguarded)
 				it.Unguarded = words.Messages{words.NoInit.With()}
 			}
 			p.Items = append(p.Items, it)

@@ -43,7 +43,7 @@ func (ho *Handover) checkLastStep(ctx context.Context, set *ImportSet, im *Impor
 		im.consent = append(im.consent, im.Stack.Name)
 		im.consentLoses = words.Join(", ", im.consentLoses, "the stack policy of "+unread[0].Name)
 		if !slices.Contains(allowed, im.Stack.Name) {
-			im.blockLastStep(words.ImportPolicyUnread.With(unread[0].Name, unread[0].PolicyErr, command.Shell(plan.GrantUnguarded.Flag(), im.Stack.Name)))
+			im.blockLastStep(words.ImportPolicyUnread.With(unread[0].Name, unread[0].PolicyErr, command.Shell(plan.ApprovalUnguarded.Flag(), im.Stack.Name)))
 		}
 	}
 	if top.Protected {

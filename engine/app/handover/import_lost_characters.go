@@ -50,7 +50,7 @@ func takesCorrection(ctx context.Context, im *Import, runs []record.Run, stacks 
 // hasPassedCheck reports whether the import's last step has already set Retain on the root stack's resources.
 // CloudFormation's template then lacks the user's deletion policies.
 func hasPassedCheck(runs []record.Run, stacks []*cfn.Stack) bool {
-	return stacks[0].Retained() && slices.ContainsFunc(runs, func(e record.Run) bool { return e.Verb == record.VerbLetGo })
+	return stacks[0].Retained() && slices.ContainsFunc(runs, func(run record.Run) bool { return run.Verb == record.VerbLetGo })
 }
 
 // warnOfQuestionMarks repeats the warning about possibly lost characters before the import's last step, because that step

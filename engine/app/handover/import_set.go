@@ -245,7 +245,7 @@ func (ho *Handover) distributeImportFlags(ctx context.Context, set *ImportSet) e
 	parameters, parameterErr := s.ShareParameters(flags.Parameters, ignores)
 	attributes, attributeErr := s.ByStack("--attribute", flags.Attributes, false, hasCustom)
 	drift, driftErr := ho.selector.ByResource(ctx, s, "--allow-drift", flags.AllowDrift)
-	unguarded, unguardedErr := ho.selector.ByResource(ctx, s, plan.GrantUnguarded.Flag(), slices.DeleteFunc(slices.Clone(flags.AllowUnguarded), isStack))
+	unguarded, unguardedErr := ho.selector.ByResource(ctx, s, plan.ApprovalUnguarded.Flag(), slices.DeleteFunc(slices.Clone(flags.AllowUnguarded), isStack))
 	for _, im := range set.Stacks {
 		m := im.member
 		im.flags = ImportFlags{Parameters: parameters[m], Attributes: attributes[m], AllowDrift: drift[m], AllowUnguarded: unguarded[m]}

@@ -113,6 +113,6 @@ func (ho *Handover) noteTrialUpdates(ctx context.Context, p *plan.Plan) {
 
 // exportedSince reports whether the stack was exported to CloudFormation after the given run.
 func exportedSince(runs []record.Run, run string) bool {
-	i := slices.IndexFunc(runs, func(e record.Run) bool { return e.ID == run })
-	return slices.ContainsFunc(runs[i+1:], func(e record.Run) bool { return e.HandsOver() })
+	i := slices.IndexFunc(runs, func(other record.Run) bool { return other.ID == run })
+	return slices.ContainsFunc(runs[i+1:], func(run record.Run) bool { return run.HandsOver() })
 }

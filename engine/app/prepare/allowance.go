@@ -15,7 +15,7 @@ import (
 // checkListedPatterns validates the stack's allow and never patterns in reclaim.yaml, as a deploy would.
 func (sl *Selector) checkListedPatterns(t *Target) error {
 	allowProblems := sl.Types.AllowProblems(t.project.Allowed(t.Name))
-	guardProblems := sl.Types.PatternProblems(t.project.Entry(t.Name).Never, plan.GrantDelete)
+	guardProblems := sl.Types.PatternProblems(t.project.Entry(t.Name).Never, plan.ApprovalDelete)
 	if problems := slices.Concat(allowProblems, guardProblems); len(problems) > 0 {
 		return problems
 	}
@@ -41,7 +41,7 @@ func (pl *Planner) MustRunWhole(flags command.Run, p *plan.Plan) (bool, error) {
 	return file.AllOrNothing, nil
 }
 
-// Standing returns the approvals that reclaim.yaml grants for the plan's stack, in addition to --yes. They apply only
+// Standing returns the approvals that reclaim.yaml gives for the plan's stack, in addition to --yes. They apply only
 // to deploys.
 func (pl *Planner) Standing(p *plan.Plan) (plan.Allowance, error) {
 	if p.Verb != plan.VerbDeploy {

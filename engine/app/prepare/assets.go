@@ -126,13 +126,13 @@ func (c *Change) CheckInputs() error {
 }
 
 // PublishFiles uploads a stack's file assets. It runs before the stack is locked, so a kill leaves nothing to recover (S51).
-func (u Uploader) PublishFiles(ctx context.Context, w *workspace.Stack, p *plan.Plan, grants plan.Grants, ctl Control) error {
+func (u Uploader) PublishFiles(ctx context.Context, w *workspace.Stack, p *plan.Plan, approvals plan.Approvals, ctl Control) error {
 	if !hasAssets(w) {
 		return nil
 	}
 	ctx, cancel := ctl.cancelOnStop(ctx)
 	defer cancel()
-	files := slices.DeleteFunc(approvedAssets(w, p, grants), asset.Asset.IsImage)
+	files := slices.DeleteFunc(approvedAssets(w, p, approvals), asset.Asset.IsImage)
 	return asset.Publish(ctx, u.publisher(w), files, u.ReportUpload)
 }
 
@@ -151,10 +151,10 @@ func (c Control) cancelOnStop(ctx context.Context) (context.Context, context.Can
 
 // approvedAssets returns the assets that the approved part of a plan may need. Each asset's Planned field is set to the
 // hash that the plan recorded.
-func approvedAssets(w *workspace.Stack, p *plan.Plan, grants plan.Grants) []asset.Asset {
+func approvedAssets(w *workspace.Stack, p *plan.Plan, approvals plan.Approvals) []asset.Asset {
 	isApproved := func(id string) bool {
 		it := p.Item(id, 0)
-		return it != nil && it.Action != action.Noop && grants.Covers(it)
+		return it != nil && it.Action != action.Noop && approvals.Covers(it)
 	}
 	assets := lists.Filter(assetsFor(w, p), func(code asset.Asset) bool { return w.Graph.MayUpload(code, isApproved) })
 	for i := range assets {

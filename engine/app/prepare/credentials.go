@@ -12,7 +12,7 @@ import (
 // CredentialsWarning returns a warning if the credentials may expire before the approved items are done, or else "".
 // The expiry is not an error, because the credential provider may renew the credentials in time. Nobody can renew
 // those of a job, so a job is only warned of a plan that is certain to outlast them.
-func (pl *Planner) CredentialsWarning(ctx context.Context, c *Change, approvals []plan.Approval) string {
+func (pl *Planner) CredentialsWarning(ctx context.Context, c *Change, approvals []plan.ApprovedItem) string {
 	w := c.Stack
 	if w == nil {
 		var err error
@@ -25,7 +25,7 @@ func (pl *Planner) CredentialsWarning(ctx context.Context, c *Change, approvals 
 	if !known {
 		return ""
 	}
-	listed := map[string]bool{} // Ignore the grants, which are empty until the user has been prompted.
+	listed := map[string]bool{} // Ignore the approvals, which are empty until the user has been prompted.
 	for _, approval := range approvals {
 		listed[approval.ID] = true
 	}

@@ -12,11 +12,11 @@ import (
 )
 
 // ApprovedImages returns the container images that the approved part of a bound change may need.
-func (u Uploader) ApprovedImages(c *Change, grants plan.Grants) asset.StackImages {
+func (u Uploader) ApprovedImages(c *Change, approvals plan.Approvals) asset.StackImages {
 	if !hasAssets(c.Stack) || !slices.ContainsFunc(c.Stack.Graph.Assets, asset.Asset.IsImage) {
 		return asset.StackImages{}
 	}
-	images := lists.Filter(approvedAssets(c.Stack, c.Plan, grants), asset.Asset.IsImage)
+	images := lists.Filter(approvedAssets(c.Stack, c.Plan, approvals), asset.Asset.IsImage)
 	return asset.StackImages{Publisher: u.publisher(c.Stack), Images: images}
 }
 

@@ -19,11 +19,11 @@ func (pl *Planner) PlanRest(ctx context.Context, id record.StackID) (*PlanSet, e
 	if err != nil {
 		return nil, err
 	}
-	switch e := status.RemovalToResume(); {
-	case e != nil && e.Release.IsRollback():
-		return pl.Open(ctx, e.Release.Resumption())
-	case e != nil && !status.IsRolledBack():
-		stopped := &plan.Plan{Stack: id, Verb: plan.Verb(e.Verb), RolledBackRun: e.Of, Basis: e.Basis}
+	switch run := status.RemovalToResume(); {
+	case run != nil && run.Release.IsRollback():
+		return pl.Open(ctx, run.Release.Resumption())
+	case run != nil && !status.IsRolledBack():
+		stopped := &plan.Plan{Stack: id, Verb: plan.Verb(run.Verb), RolledBackRun: run.Of, Basis: run.Basis}
 		c, err := pl.replanStored(ctx, &Change{Plan: stopped}, command.Once{})
 		if err != nil {
 			return nil, err

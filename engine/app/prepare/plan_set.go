@@ -65,7 +65,7 @@ type Step struct {
 	// OnlyPlanned marks a stack to destroy that was never deployed. Its plan is empty, and its run only removes its plans.
 	OnlyPlanned bool
 
-	peers       plan.Earlier // see sharePlansIfHeld
+	peers       plan.Earlier // see sharePlansIfStillUsed
 	postponedAt int          // the number of planned steps when this step was last postponed, or -1
 }
 

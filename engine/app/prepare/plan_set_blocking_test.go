@@ -11,11 +11,11 @@ import (
 )
 
 func update(id string) plan.Item {
-	return plan.Item{ID: id, Action: action.Update, Needs: []plan.Grant{plan.GrantChange}}
+	return plan.Item{ID: id, Action: action.Update, Needs: []plan.Approval{plan.ApprovalChange}}
 }
 
 func removal(id string) plan.Item {
-	return plan.Item{ID: id, Action: action.Delete, Removal: true, Needs: []plan.Grant{plan.GrantDelete}}
+	return plan.Item{ID: id, Action: action.Delete, Removal: true, Needs: []plan.Approval{plan.ApprovalDelete}}
 }
 
 func blockedBy(reason verdict.Kind, it plan.Item) plan.Item {
@@ -27,7 +27,7 @@ func blockedBy(reason verdict.Kind, it plan.Item) plan.Item {
 func TestWhetherTheNextStackWaitsAfterADeployWithOnlyYes(t *testing.T) {
 	inDoubt := removal("Jobs")
 	inDoubt.MayHaveMoved = true
-	replacement := plan.Item{ID: "Jobs", Action: action.Replace, Needs: []plan.Grant{plan.GrantReplace}}
+	replacement := plan.Item{ID: "Jobs", Action: action.Replace, Needs: []plan.Approval{plan.ApprovalReplace}}
 	type items = []plan.Item
 	for why, c := range map[string]struct {
 		plan    plan.Plan
@@ -52,7 +52,7 @@ func TestWhetherTheNextStackWaitsAfterADeployWithOnlyYes(t *testing.T) {
 		p := &c.plan
 		p.Verb = plan.VerbDeploy
 		change := &Change{Plan: p, Impacts: c.impacts}
-		waits := change.WouldHoldUp(p, p.Approve((*plan.Item).NeedsOnlyYes))
+		waits := change.WouldDelay(p, p.Approve((*plan.Item).NeedsOnlyYes))
 		if blocks := change.BlocksOthers(p); waits != c.waits || blocks != c.blocks {
 			t.Errorf("%s: waits %t, blocks %t; want %t, %t", why, waits, blocks, c.waits, c.blocks)
 		}

@@ -74,7 +74,7 @@ func (r *PlanSet) StrandsReader(isApproved func(record.StackID, *plan.Item) bool
 func (s *Step) ObstacleTo(change *plan.Item, runs func(*Step, *plan.Item) bool) *plan.Item {
 	p := s.Change.Plan
 	isApproved := func(it *plan.Item) bool { return runs(s, it) }
-	waitsFor := p.HeldBack(isApproved)
+	waitsFor := p.Waiting(isApproved)
 	seen := map[*plan.Item]bool{}
 	for it := change; it != nil && !seen[it]; it = p.Item(waitsFor[it], 0) {
 		if it.Action == action.Blocked || (IsChange(it) && !isApproved(it)) {
@@ -85,13 +85,13 @@ func (s *Step) ObstacleTo(change *plan.Item, runs func(*Step, *plan.Item) bool) 
 	return nil
 }
 
-// sharePlansIfHeld reports whether the steps must be planned again, because one of them ends something that a stack
+// sharePlansIfStillUsed reports whether the steps must be planned again, because one of them ends something that a stack
 // which was planned later keeps using. Each step then gets the present plans of the others.
-func (r *PlanSet) sharePlansIfHeld(ctx context.Context) bool {
+func (r *PlanSet) sharePlansIfStillUsed(ctx context.Context) bool {
 	planned := r.Planned()
 	isHeld := func(s *Step) bool {
 		c := s.Change
-		held, err := guard.IsHeldBy(ctx, c.Stack.Store, state.SchemasOf(c.Stack.Cloud), c.Plan, c.Readings, plansOf(lists.Without(planned, s)))
+		held, err := guard.IsStillUsedBy(ctx, c.Stack.Store, state.SchemasOf(c.Stack.Cloud), c.Plan, c.Readings, plansOf(lists.Without(planned, s)))
 		return held || err != nil // The new plan reports the error.
 	}
 	if len(planned) < 2 || !slices.ContainsFunc(planned, isHeld) {

@@ -19,7 +19,7 @@ func (r *PlanSet) UnreadSource(choose func(*Step, *release.StackChoice)) *releas
 	}
 	stacks := make([]release.StackChoice, len(steps))
 	for i, e := range r.Selected() {
-		stacks[i] = release.StackChoice{Entry: e, Approved: (*plan.Item).CanRun, HoldsUp: steps[i].Change.IsHeldUpBy}
+		stacks[i] = release.StackChoice{Entry: e, Approved: (*plan.Item).CanRun, Delays: steps[i].Change.IsDelayedBy}
 		choose(steps[i], &stacks[i])
 	}
 	return release.FindUnreadSource(stacks, r.schemaOf)

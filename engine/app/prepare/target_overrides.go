@@ -80,7 +80,7 @@ func (t *Target) stillOverrides(v record.View, name string, runs []record.Run, s
 }
 
 func runsBefore(run *record.Run, runs []record.Run) []record.Run {
-	return runs[:slices.IndexFunc(runs, func(e record.Run) bool { return e.ID == run.ID })]
+	return runs[:slices.IndexFunc(runs, func(other record.Run) bool { return other.ID == run.ID })]
 }
 
 // overriddenValues returns record.Basis.Overridden for a bound target.

@@ -68,7 +68,7 @@ func (rp *Repair) nextAfterCheck(o *Orphan, q *OrphanQuery, deleting func(comman
 // also create Logs, so the command includes --only:
 //
 //	deploy --plan abcd --only Api,Jobs --allow-data-loss Jobs --allow-delete Jobs
-func (rp *Repair) ApplyCommand(c *prepare.Change, approvals []plan.Approval) string {
+func (rp *Repair) ApplyCommand(c *prepare.Change, approvals []plan.ApprovedItem) string {
 	p := c.Plan
 	find := p.Finder()
 	if len(approvals) == 0 && (p.Drift.ChoosesDrift() || c.IsUnsaved) {
@@ -79,18 +79,18 @@ func (rp *Repair) ApplyCommand(c *prepare.Change, approvals []plan.Approval) str
 	}
 	line := func(args []string, items ...plan.Item) string {
 		args = slices.Concat(args, []string{"--yes"}, prepare.ScopeArgs(p.Stack.Scope))
-		return words.Join(" ", rp.Line(args...), plan.Grants{}.MissingFlags(p.With(items)))
+		return words.Join(" ", rp.Line(args...), plan.Approvals{}.MissingFlags(p.With(items)))
 	}
 	table := p.Names()
 	var only, removals []string
 	var risky []plan.Item
 	for _, approval := range approvals {
 		it := *find(approval.ID, approval.Gen)
-		it.Needs = approval.Grants
+		it.Needs = approval.Approvals
 		only = append(only, table.Typed(it.ID))
 		if len(p.Removes) > 0 {
 			removals = append(removals, line(new(OrphanQuery).resolveArgs(p.Stack, action.Delete, it.Ref()), it))
-		} else if it.Approvals(nil) != nil {
+		} else if it.FlagsBeyond(nil) != nil {
 			risky = append(risky, it)
 		}
 	}
@@ -105,12 +105,12 @@ func (rp *Repair) ApplyCommand(c *prepare.Change, approvals []plan.Approval) str
 	} else {
 		inv = rp.stackInfo.InvocationOf(p)
 	}
-	approved := plan.GrantsOf(approvals)
-	yesRunsMore := p.Any(func(it *plan.Item) bool { return it.CanRun() && approved[it.ID] == nil && it.Approvals(nil) == nil })
+	approved := plan.ApprovalsOf(approvals)
+	yesRunsMore := p.Any(func(it *plan.Item) bool { return it.CanRun() && approved[it.ID] == nil && it.FlagsBeyond(nil) == nil })
 	if yesRunsMore {
 		inv.Only = []string{strings.Join(only, ",")}
 	}
 	held := lists.Filter(p.HeldItems(), approved.Covers)
 	once := lists.Unique(slices.Concat(lists.Map(held, (*plan.Item).HoldWords)...))
-	return line(slices.Concat(inv.Args(), command.Each(plan.GrantRedeploy.Flag(), once)), risky...)
+	return line(slices.Concat(inv.Args(), command.Each(plan.ApprovalRedeploy.Flag(), once)), risky...)
 }

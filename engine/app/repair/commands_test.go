@@ -72,11 +72,11 @@ func TestOnlyAnOrphanThatIsProvenYoursIsOfferedForDeletion(t *testing.T) {
 }
 
 func TestTheCommandForSomeTicksRunsNoMoreThanThose(t *testing.T) {
-	change := []plan.Grant{plan.GrantChange}
+	change := []plan.Approval{plan.ApprovalChange}
 	items := []plan.Item{
 		{ID: "Api", Gen: 1, Action: action.Update, Needs: change},
 		{ID: "Logs", Gen: 1, Action: action.Create, Needs: change},
-		{ID: "Jobs", Gen: 1, Action: action.Delete, Removal: true, Needs: []plan.Grant{plan.GrantDelete, plan.GrantDataLoss}},
+		{ID: "Jobs", Gen: 1, Action: action.Delete, Removal: true, Needs: []plan.Approval{plan.ApprovalDelete, plan.ApprovalDataLoss}},
 	}
 	const allowJobs = " --allow-data-loss Jobs --allow-delete Jobs"
 	for why, c := range map[string]struct {
@@ -95,8 +95,8 @@ func TestTheCommandForSomeTicksRunsNoMoreThanThose(t *testing.T) {
 			p.Verb = plan.VerbDestroy
 			p.Removes = []record.Ref{{ID: "Jobs", Gen: 1}}
 		}
-		approvals := lists.Map(strings.Fields(c.ticked), func(id string) plan.Approval {
-			return plan.Approval{ID: id, Gen: 1, Grants: p.Item(id, 1).Needs}
+		approvals := lists.Map(strings.Fields(c.ticked), func(id string) plan.ApprovedItem {
+			return plan.ApprovedItem{ID: id, Gen: 1, Approvals: p.Item(id, 1).Needs}
 		})
 		if got := short.Replace(repairOf().ApplyCommand(&prepare.Change{Plan: p}, approvals)); got != c.want {
 			t.Errorf("%s: got %q, want %q", why, got, c.want)

@@ -25,7 +25,7 @@ type Container struct {
 	Key  resource.Key
 }
 
-// CountContents counts the data in some resources of a stack. A count that fails has the state resource.HoldsUnknown.
+// CountContents counts the data in some resources of a stack. A count that fails has the state resource.ContentsUnknown.
 func (rp *Repair) CountContents(ctx context.Context, id record.StackID, containers []Container) []resource.DataCount {
 	if len(containers) == 0 {
 		return nil
@@ -46,13 +46,13 @@ func (rp *Repair) countIn(ctx context.Context, w *workspace.Stack, containers []
 }
 
 func failedCounts(n int, err error) []resource.DataCount {
-	return slices.Repeat([]resource.DataCount{{State: resource.HoldsUnknown, Why: err.Error()}}, n)
+	return slices.Repeat([]resource.DataCount{{State: resource.ContentsUnknown, Why: err.Error()}}, n)
 }
 
 // CountLosses counts the data of each resource that a change would delete or might replace with its data.
 func (rp *Repair) CountLosses(ctx context.Context, c *prepare.Change) map[*plan.Item]resource.DataCount {
 	losses := lists.Where(c.Plan.Items, func(it *plan.Item) bool {
-		mayLoseData := slices.Contains(slices.Concat(it.Needs, it.ReplacementGrants()), plan.GrantDataLoss)
+		mayLoseData := slices.Contains(slices.Concat(it.Needs, it.ReplacementApprovals()), plan.ApprovalDataLoss)
 		mayDelete := it.Action != action.Create && !it.LeavesData
 		return it.CanRun() && mayDelete && mayLoseData
 	})

@@ -99,7 +99,7 @@ func (c *Counts) countPlan(p *plan.Plan, pending bool) {
 			c.Blocked++
 		case pending && it.CanRun():
 			c.Changes++
-			if slices.Contains(it.Needs, plan.GrantDataLoss) {
+			if slices.Contains(it.Needs, plan.ApprovalDataLoss) {
 				c.Losses++
 			}
 		}

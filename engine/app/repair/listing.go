@@ -30,9 +30,9 @@ type Listing struct {
 	Steps []Step
 	// Undone has the steps that an automatic rollback has made outdated. The rollback has its own listing.
 	Undone []Step
-	// Layers has the plans that describe Steps; see Step.Layer. A plan has one item for a generation, so a change that
-	// was not sent needs a second layer beside a change that is live. These plans must never be saved or run.
-	Layers []plan.Bundle
+	// Levels has the plans that describe Steps; see Step.Level. A plan has one item for a generation, so a change that
+	// was not sent needs a second level beside a change that is live. These plans must never be saved or run.
+	Levels []plan.Bundle
 	// LacksValues is set if the store no longer has the plan of a run that has steps.
 	LacksValues bool
 
@@ -92,7 +92,7 @@ func (l *Listing) With(checked []Step) []Step {
 		if !wasChecked || !isOpen || response.Rev != s.Rev {
 			return s
 		}
-		response.Layer = s.Layer
+		response.Level = s.Level
 		return response
 	})
 	markUnfinishedRollouts(steps, l.tracked)
@@ -149,11 +149,11 @@ func (rp *Repair) addStack(v record.View, l *Listing, stack stackinfo.SpannedSta
 	if len(histories) > 1 {
 		steps = joinSteps(steps, histories)
 	}
-	for layer, p := range layeredPlans(steps, histories) {
-		if layer == len(l.Layers) {
-			l.Layers = append(l.Layers, nil)
+	for level, p := range plansByLevel(steps, histories) {
+		if level == len(l.Levels) {
+			l.Levels = append(l.Levels, nil)
 		}
-		l.Layers[layer] = append(l.Layers[layer], plan.Entry{Path: stack.Path, Plan: p})
+		l.Levels[level] = append(l.Levels[level], plan.Entry{Path: stack.Path, Plan: p})
 	}
 	for _, s := range steps {
 		rp.addFields(s.trackedStep, s.object)

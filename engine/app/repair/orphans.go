@@ -221,7 +221,7 @@ func (rp *Repair) DeletesOfEmpty(list *OrphanList) []string {
 	for _, own := range lists.GroupBy(list.Orphans, func(o Orphan) record.StackID { return o.Stack }) {
 		var empty []record.Ref
 		for _, same := range lists.GroupBy(own, func(o Orphan) string { return o.ID }) {
-			if o := same[0]; len(same) == 1 && o.isDeletable && o.Seen.Holds.IsEmpty() { // A name must mean one resource.
+			if o := same[0]; len(same) == 1 && o.isDeletable && o.Seen.Contents.IsEmpty() { // A name must mean one resource.
 				empty = append(empty, o.generation().ref)
 			}
 		}

@@ -29,7 +29,7 @@ type Abandonment struct {
 	Names  *names.Table
 	// Runs are the items that the review approves. Leaves are the others, whose records become orphans.
 	Runs, Leaves []*plan.Item
-	Holds        map[*plan.Item]resource.DataCount // see CountLosses
+	Contents     map[*plan.Item]resource.DataCount // see CountLosses
 }
 
 // PlanAbandonment plans the destroy of a deploy's stack. ticks has the user's choice for single records. Any other
@@ -46,7 +46,7 @@ func (rp *Repair) PlanAbandonment(ctx context.Context, d *stackinfo.UnendedDeplo
 		return it.Consent(plan.InDestroy) == plan.Implied || it.Consent(plan.OnOrphanScreen) <= plan.BulkTick
 	})
 	leaves := lists.Where(c.Plan.Items, func(it *plan.Item) bool { return !slices.Contains(runs, it) })
-	return &Abandonment{Stack: d.Run.Stack, Deploy: d, Names: c.Plan.Names(), Runs: runs, Leaves: leaves, Holds: rp.CountLosses(ctx, c)}, nil
+	return &Abandonment{Stack: d.Run.Stack, Deploy: d, Names: c.Plan.Names(), Runs: runs, Leaves: leaves, Contents: rp.CountLosses(ctx, c)}, nil
 }
 
 // readyItems returns the approved items of a plan that do not wait for an unapproved one.
@@ -114,9 +114,9 @@ func (cl *cleaner) destroyAsReviewed(ctx context.Context) error {
 		if saw == nil || (it.DeletesObject() && saw.Physical != it.Physical) {
 			return false
 		}
-		return !slices.ContainsFunc(it.Needs, func(g plan.Grant) bool { return g != plan.GrantChange && !saw.Asks(g) })
+		return !slices.ContainsFunc(it.Needs, func(approval plan.Approval) bool { return approval != plan.ApprovalChange && !saw.Asks(approval) })
 	})
-	return cl.runRemovals(ctx, c, lists.Map(ready, func(it *plan.Item) plan.Approval {
-		return plan.Approval{ID: it.ID, Gen: it.Gen, Grants: it.Needs}
+	return cl.runRemovals(ctx, c, lists.Map(ready, func(it *plan.Item) plan.ApprovedItem {
+		return plan.ApprovedItem{ID: it.ID, Gen: it.Gen, Approvals: it.Needs}
 	}))
 }

@@ -105,7 +105,7 @@ func (rp *Repair) checkOrphan(ctx context.Context, w *workspace.Stack, o *Orphan
 		o.Physical = seen.Physical // The tombstone may name the deleted resource instead of the duplicate.
 	}
 	if own := o.Seen.OwnObject(); own != nil {
-		o.Seen.Holds = w.Cloud.Count(ctx, o.Type, own.Key)
+		o.Seen.Contents = w.Cloud.Count(ctx, o.Type, own.Key)
 	}
 	// Find a reason against a delete: a dependent resource, a guard, or contents that make AWS refuse it.
 	_, stays, err := rp.whyStays(ctx, &o.Orphan, search)
@@ -150,7 +150,7 @@ func (rp *Repair) dataOf(o *Orphan) string {
 		params = o.Tombstone.Params
 	}
 	schema, isKnown := rp.Types.Lookup(o.Type)
-	if !isKnown || !schema.DeleteLosesData(params) || o.Seen.Holds.IsEmpty() {
+	if !isKnown || !schema.DeleteLosesData(params) || o.Seen.Contents.IsEmpty() {
 		return ""
 	}
 	return words.All(cmp.Or(schema.Data, "its data"))
@@ -326,10 +326,10 @@ func (rp *Repair) planRemovals(ctx context.Context, id record.StackID, orphans [
 // item is derived from the type and the count.
 func (rp *Repair) removalOfTombstone(o *recovery.Orphan, seen *recovery.OrphanCheck) *plan.Item {
 	it := &plan.Item{ID: o.ID, Type: o.Type, Gen: o.Gen, Action: action.Delete, Removal: true, Physical: cmp.Or(seen.Physical, o.Physical),
-		Needs: []plan.Grant{plan.GrantChange, plan.GrantDelete}, Marks: plan.Marks{IsEmpty: seen.Holds.IsEmpty()}}
+		Needs: []plan.Approval{plan.ApprovalChange, plan.ApprovalDelete}, Marks: plan.Marks{IsEmpty: seen.Contents.IsEmpty()}}
 	switch schema, isKnown := rp.Types.Lookup(o.Type); {
 	case rp.Types.Data(o.Type) != "" && !it.Marks.IsEmpty:
-		it.Need(plan.GrantDataLoss)
+		it.Need(plan.ApprovalDataLoss)
 		it.Lose(words.LosesData.With(rp.Types.Data(o.Type)))
 	case isKnown && schema.Address != "":
 		it.Lose(words.LosesAddress.With(schema.Address))

@@ -177,18 +177,18 @@ func (cl *cleaner) withoutChangedData(ctx context.Context, w *workspace.Stack) (
 	counts := make([]resource.DataCount, len(cl.answers))
 	schedule.Each(ctx, len(cl.answers), cmp.Or(cl.Parallel, plan.DefaultParallel), func(i int) {
 		c := cl.answers[i]
-		counts[i] = c.Seen.Holds
+		counts[i] = c.Seen.Contents
 		if own := c.Seen.OwnObject(); own != nil && c.To == action.Delete && !c.Removal.Disposable {
 			counts[i] = w.Cloud.Count(ctx, c.Type, own.Key)
 		}
 	})
 	for i, c := range cl.answers {
-		why := words.HoldsOtherData.With()
+		why := words.ContainsOtherData.With()
 		switch {
-		case counts[i].IsWithin(c.Seen.Holds):
+		case counts[i].IsWithin(c.Seen.Contents):
 			valid = append(valid, c)
 			continue
-		case c.Seen.Holds.IsEmpty():
+		case c.Seen.Contents.IsEmpty():
 			why = plan.WhyNotEmpty(counts[i])
 		}
 		cl.outcomes = append(cl.outcomes, notStarted(&c.Orphan, event.Stale, deploy.ExitBlocked, why.String()))
@@ -338,19 +338,19 @@ func (cl *cleaner) deleteAsApproved(ctx context.Context, id record.StackID) erro
 	if err != nil {
 		return err
 	}
-	var approvals []plan.Approval
+	var approvals []plan.ApprovedItem
 	for _, it := range c.Plan.Items {
 		// A newer revision means that a deploy has used the record since (S17). A tombstone has no revision.
 		saw := cl.approved[record.Ref{ID: it.ID, Gen: it.Gen}]
 		if saw == nil || saw.Physical != it.Physical {
 			continue
 		}
-		grants := saw.Needs
-		if saw.LetsGo() && it.LetsGo() { // It may now stay with another answered leftover, and so need another grant.
-			grants = it.Needs
+		given := saw.Needs
+		if saw.LetsGo() && it.LetsGo() { // It may now stay with another answered leftover, and so need another approval.
+			given = it.Needs
 		}
 		if saw.Rev == 0 || saw.Rev == it.Rev {
-			approvals = append(approvals, plan.Approval{ID: it.ID, Gen: it.Gen, Grants: grants})
+			approvals = append(approvals, plan.ApprovedItem{ID: it.ID, Gen: it.Gen, Approvals: given})
 		}
 	}
 	return cl.runRemovals(ctx, c, approvals)
@@ -358,16 +358,16 @@ func (cl *cleaner) deleteAsApproved(ctx context.Context, id record.StackID) erro
 
 // runRemovals runs the approved part of a plan. If a resource that was reviewed as empty has got data since, its result
 // says so, instead of naming the approval that it lacks.
-func (cl *cleaner) runRemovals(ctx context.Context, c *prepare.Change, approvals []plan.Approval) error {
+func (cl *cleaner) runRemovals(ctx context.Context, c *prepare.Change, approvals []plan.ApprovedItem) error {
 	r, err := cl.runner.RunAlone(ctx, c, approvals, cl.ctl)
 	find := c.Plan.Finder()
 	for i, result := range r.Items {
 		saw := cl.approved[record.Ref{ID: result.ID, Gen: result.Gen}]
 		now := find(result.ID, result.Gen)
 		wasEmpty := saw != nil && saw.Marks.IsEmpty
-		mayHoldData := now != nil && now.Asks(plan.GrantDataLoss)
-		if wasEmpty && mayHoldData && !result.Result.Succeeded() {
-			r.Items[i].Reason = words.HoldsOtherData.With().String()
+		mayContainData := now != nil && now.Asks(plan.ApprovalDataLoss)
+		if wasEmpty && mayContainData && !result.Result.Succeeded() {
+			r.Items[i].Reason = words.ContainsOtherData.With().String()
 		}
 	}
 	return cl.add(r, err)

@@ -43,7 +43,7 @@ func (rp *Repair) markGroups(v record.View, id record.StackID, orphans []recover
 			reasons[key.Seq] = reason{group.Data.ID, words.OrphanFormerKey}
 		}
 		for _, member := range group.Members {
-			if schema, _ := rp.Types.Lookup(member.Type); !schema.HoldsAppData() {
+			if schema, _ := rp.Types.Lookup(member.Type); !schema.ContainsAppData() {
 				reasons[member.Seq] = reason{group.Data.ID, words.OrphanStaysWithData}
 			}
 		}

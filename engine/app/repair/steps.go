@@ -117,8 +117,8 @@ type Step struct {
 
 	// Run is the ID of the run that gives the step its state. It is "" for a move.
 	Run string `json:"-"`
-	// Layer is the index in Listing.Layers of the plans that describe the step.
-	Layer int `json:"-"`
+	// Level is the index in Listing.Levels of the plans that describe the step.
+	Level int `json:"-"`
 	// RolloutUnfinished is set if the step has created a revision that may not be in service.
 	RolloutUnfinished bool `json:"-"`
 	// MovedAway is set if the object has got another address since the step, under which it may have changed again.

@@ -14,10 +14,10 @@ import (
 
 func TestOnlyThePlansOwnResourcesCanBeAllowed(t *testing.T) {
 	p := &plan.Plan{Items: []plan.Item{
-		{ID: "Old", Action: action.Delete, Gen: 1, Needs: []plan.Grant{plan.GrantDelete, plan.GrantDataLoss}, Physical: "old"},
-		{ID: "New", Action: action.Create, Gen: 1, Needs: []plan.Grant{plan.GrantChange}},
-		{ID: "Swap", Action: action.Replace, Gen: 2, Needs: []plan.Grant{plan.GrantReplace, plan.GrantDeleteFirst}},
-		{ID: "Found", Action: action.Reclaim, Gen: 1, Needs: []plan.Grant{plan.GrantReclaim}, Physical: "found-1"},
+		{ID: "Old", Action: action.Delete, Gen: 1, Needs: []plan.Approval{plan.ApprovalDelete, plan.ApprovalDataLoss}, Physical: "old"},
+		{ID: "New", Action: action.Create, Gen: 1, Needs: []plan.Approval{plan.ApprovalChange}},
+		{ID: "Swap", Action: action.Replace, Gen: 2, Needs: []plan.Approval{plan.ApprovalReplace, plan.ApprovalDeleteFirst}},
+		{ID: "Found", Action: action.Reclaim, Gen: 1, Needs: []plan.Approval{plan.ApprovalReclaim}, Physical: "found-1"},
 		{ID: "Stuck", Action: action.Blocked, Gen: 1},
 	}}
 	for why, c := range map[string]struct {
@@ -45,26 +45,26 @@ func TestOnlyThePlansOwnResourcesCanBeAllowed(t *testing.T) {
 		"an unknown replacement order":     {allow: command.Allow{Replaces: []string{"Swap=later"}}, err: "ID=delete-first"},
 		"an empty ID":                      {allow: command.Allow{Replaces: []string{"=x"}}, err: "=x"},
 	} {
-		g, err := grantsByName(p, command.Invocation{Allow: c.allow})
+		given, err := approvalsByName(p, command.Invocation{Allow: c.allow})
 		if c.err != "" || err != nil {
 			if err == nil || c.err == "" || !strings.Contains(err.Error(), c.err) {
 				t.Errorf("%s: error %v, want %q", why, err, c.err)
 			}
 			continue
 		}
-		g.Allow(p, allowanceOf(c.allow))
+		given.Allow(p, allowanceOf(c.allow))
 		var covers []string
 		for i := range p.Items {
-			if it := &p.Items[i]; it.CanRun() && len(it.Needs) > 0 && g.Covers(it) {
+			if it := &p.Items[i]; it.CanRun() && len(it.Needs) > 0 && given.Covers(it) {
 				covers = append(covers, it.ID)
 			}
 		}
 		want := [][]string{c.covers, slices.Sorted(strings.FieldsSeq(strings.Join(c.missing, " ")))}
-		got := [][]string{covers, slices.Sorted(strings.FieldsSeq(g.MissingFlags(p)))}
+		got := [][]string{covers, slices.Sorted(strings.FieldsSeq(given.MissingFlags(p)))}
 		if d := cmp.Diff(want, got); d != "" {
 			t.Errorf("%s (-want +got): %s", why, d)
 		}
-		for _, a := range g.Approvals(p) {
+		for _, a := range given.Items(p) {
 			if a.ID == "Stuck" {
 				t.Errorf("%s: a blocked item is approved", why)
 			}

@@ -123,37 +123,37 @@ func (p *Part) toApprove() *plan.Plan {
 	return p.Plan.Filter(func(it *plan.Item) bool { return !p.deleted[it.Ref()] })
 }
 
-// grantEffects continues the warning "FLAG ID has no effect: this plan does not".
-var grantEffects = map[plan.Grant]string{
-	plan.GrantAdopt: "take it over", plan.GrantReplace: "replace it", plan.GrantDelete: "delete it", plan.GrantReclaim: "ask about it",
-	plan.GrantUnguarded: "change it without a guard",
+// approvalEffects continues the warning "FLAG ID has no effect: this plan does not".
+var approvalEffects = map[plan.Approval]string{
+	plan.ApprovalAdopt: "take it over", plan.ApprovalReplace: "replace it", plan.ApprovalDelete: "delete it", plan.ApprovalReclaim: "ask about it",
+	plan.ApprovalUnguarded: "change it without a guard",
 }
 
 // unusedApprovalWarnings returns a warning for each approval that has no effect.
-func (rn *Runner) unusedApprovalWarnings(p *plan.Plan, given plan.Grants, inv command.Invocation) (notes []words.Message) {
+func (rn *Runner) unusedApprovalWarnings(p *plan.Plan, given plan.Approvals, inv command.Invocation) (notes []words.Message) {
 	takeOvers := optional.Value(workspace.Assignments("--take-over", inv.TakeOver))
-	used := usedGrants(p, given)
+	used := usedApprovals(p, given)
 	for _, id := range slices.Sorted(maps.Keys(given)) {
 		isBlocked := func(it *plan.Item) bool { return it.ID == id && it.Action == action.Blocked }
 		var it *plan.Item
-		if given.Has(id, plan.GrantAdopt) { // A search for each resource that --yes approves would take quadratic time.
+		if given.Has(id, plan.ApprovalAdopt) { // A search for each resource that --yes approves would take quadratic time.
 			it = p.Item(id, 0)
 		}
 		takesBack := it != nil && it.ReclaimsRetained // The plan already takes back a retained resource.
 		// The logical ID already has a resource, and --take-over names a different one.
 		hasAnother := it != nil && it.Status == record.Created && it.Physical != takeOvers[id]
-		for _, grant := range given[id] {
+		for _, approval := range given[id] {
 			switch {
-			case grant == plan.GrantChange, used.Has(id, grant), grant == plan.GrantAdopt && takesBack:
-			case grantEffects[grant] != "" && p.Any(isBlocked):
-				notes = append(notes, words.NeedlessIfBlocked.With(grant.Flag(), id))
-			case grant == plan.GrantAdopt && hasAnother && p.IsOfTrial:
+			case approval == plan.ApprovalChange, used.Has(id, approval), approval == plan.ApprovalAdopt && takesBack:
+			case approvalEffects[approval] != "" && p.Any(isBlocked):
+				notes = append(notes, words.NeedlessIfBlocked.With(approval.Flag(), id))
+			case approval == plan.ApprovalAdopt && hasAnother && p.IsOfTrial:
 				notes = append(notes, words.TrialTakeOver.With(id, cmp.Or(it.Old, it.Physical)))
-			case grant == plan.GrantAdopt && hasAnother:
+			case approval == plan.ApprovalAdopt && hasAnother:
 				notes = append(notes, words.NeedlessTakeOver.With(id, cmp.Or(it.Old, it.Physical), rn.Line("state", "forget", p.Stack.Name, id)))
-			case grantEffects[grant] != "":
-				notes = append(notes, words.Needless.With(grant.Flag(), id, grantEffects[grant]))
-			case grant == plan.GrantDeleteFirst && used.Has(id, plan.GrantReplace):
+			case approvalEffects[approval] != "":
+				notes = append(notes, words.Needless.With(approval.Flag(), id, approvalEffects[approval]))
+			case approval == plan.ApprovalDeleteFirst && used.Has(id, plan.ApprovalReplace):
 				notes = append(notes, words.NeedlessDeleteFirst.With(id, rn.Line("destroy", p.Stack.String(), "--only", id)))
 			}
 		}
@@ -161,20 +161,20 @@ func (rn *Runner) unusedApprovalWarnings(p *plan.Plan, given plan.Grants, inv co
 	return notes
 }
 
-// usedGrants returns the grants in given that some item of the plan may use. It omits plan.GrantChange (--yes), which
+// usedApprovals returns the approvals in given that some item of the plan may use. It omits plan.ApprovalChange (--yes), which
 // is never reported as having no effect.
-func usedGrants(p *plan.Plan, given plan.Grants) plan.Grants {
-	used := plan.Grants{}
+func usedApprovals(p *plan.Plan, given plan.Approvals) plan.Approvals {
+	used := plan.Approvals{}
 	for i := range p.Items {
 		it := &p.Items[i]
-		for _, grant := range given[it.ID] {
+		for _, approval := range given[it.ID] {
 			// --allow-replace also approves deleting the old generation, and is the flag that approves delete-first.
-			viaReplace := (it.MayUse(plan.GrantDelete) && given.Has(it.ID, plan.GrantDelete)) || it.MayUse(plan.GrantDeleteFirst)
+			viaReplace := (it.MayUse(plan.ApprovalDelete) && given.Has(it.ID, plan.ApprovalDelete)) || it.MayUse(plan.ApprovalDeleteFirst)
 			// Version 0.6 asked for one of these flags where --yes is now enough.
-			wasNeeded := it.Marks.Publishes && (grant == plan.GrantDelete || grant == plan.GrantReplace)
-			hasUse := it.MayUse(grant) || (grant == plan.GrantReplace && viaReplace) || wasNeeded
-			if hasUse && grant != plan.GrantChange {
-				used.Give(it.ID, grant)
+			wasNeeded := it.Marks.Publishes && (approval == plan.ApprovalDelete || approval == plan.ApprovalReplace)
+			hasUse := it.MayUse(approval) || (approval == plan.ApprovalReplace && viaReplace) || wasNeeded
+			if hasUse && approval != plan.ApprovalChange {
+				used.Give(it.ID, approval)
 			}
 		}
 	}

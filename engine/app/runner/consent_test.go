@@ -24,7 +24,7 @@ type sample struct {
 }
 
 func samples() []sample {
-	change := func(a action.Kind, needs ...plan.Grant) plan.Item {
+	change := func(a action.Kind, needs ...plan.Approval) plan.Item {
 		return plan.Item{ID: "X", Gen: 1, Action: a, Needs: needs}
 	}
 	with := func(it plan.Item, edits ...func(*plan.Item)) plan.Item {
@@ -34,8 +34,8 @@ func samples() []sample {
 		return it
 	}
 	deletion := removal("X")
-	replacement := change(action.Replace, plan.GrantReplace)
-	update := change(action.Update, plan.GrantChange)
+	replacement := change(action.Replace, plan.ApprovalReplace)
+	update := change(action.Update, plan.ApprovalChange)
 	superseded := func(it *plan.Item) {
 		it.Type = "version"
 		it.Superseded = true
@@ -62,31 +62,31 @@ func samples() []sample {
 		{"implied replacement", with(replacement, implied)},
 		{"implied, over a colleague's", with(replacement, implied, overwrites)},
 		{"implied, of a colleague's", with(replacement, implied, ofMissingDeploy)},
-		{"implied, deleting first", with(change(action.Replace, plan.GrantReplace, plan.GrantDeleteFirst), implied)},
+		{"implied, deleting first", with(change(action.Replace, plan.ApprovalReplace, plan.ApprovalDeleteFirst), implied)},
 		{"delete", deletion},
 		{"delete a colleague's", with(deletion, overwrites)},
 		{"replace", replacement},
-		{"replace, deleting first", change(action.Replace, plan.GrantReplace, plan.GrantDeleteFirst)},
-		{"reclaim", change(action.Reclaim, plan.GrantReclaim)},
-		{"let go", with(retained("X"), func(it *plan.Item) { it.Needs = []plan.Grant{plan.GrantLetGo} })},
+		{"replace, deleting first", change(action.Replace, plan.ApprovalReplace, plan.ApprovalDeleteFirst)},
+		{"reclaim", change(action.Reclaim, plan.ApprovalReclaim)},
+		{"let go", with(retained("X"), func(it *plan.Item) { it.Needs = []plan.Approval{plan.ApprovalLetGo} })},
 		{"delete others' members", with(deletion, members)},
 		{"replace others' members", with(replacement, members)},
 		{"delete a suspected move", with(deletion, func(it *plan.Item) { it.MayHaveMoved = true })},
 		{"replace, leaving data behind", with(replacement, func(it *plan.Item) { it.LeavesData = true })},
-		{"skip signals", change(action.Update, plan.GrantChange, plan.GrantUnguarded)},
-		{"pass a lifted guard", with(removal("X", plan.GrantUnguarded), func(it *plan.Item) { it.Lifted = record.Guards{{}} })},
-		{"repeat a rolled-back release", change(action.Update, plan.GrantChange, plan.GrantRedeploy)},
-		{"delete logs", with(removal("X", plan.GrantDataLoss), logs)},
-		{"delete data", removal("X", plan.GrantDataLoss)},
-		{"delete throwaway data", with(removal("X", plan.GrantDataLoss), func(it *plan.Item) { it.Disposable = true })},
-		{"replace data", change(action.Replace, plan.GrantReplace, plan.GrantDataLoss)},
-		{"update that loses data", change(action.Update, plan.GrantChange, plan.GrantDataLoss)},
-		{"delete what retained data needs", with(removal("X", plan.GrantDataLoss), func(it *plan.Item) {
+		{"skip signals", change(action.Update, plan.ApprovalChange, plan.ApprovalUnguarded)},
+		{"pass a lifted guard", with(removal("X", plan.ApprovalUnguarded), func(it *plan.Item) { it.Lifted = record.Guards{{}} })},
+		{"repeat a rolled-back release", change(action.Update, plan.ApprovalChange, plan.ApprovalRedeploy)},
+		{"delete logs", with(removal("X", plan.ApprovalDataLoss), logs)},
+		{"delete data", removal("X", plan.ApprovalDataLoss)},
+		{"delete throwaway data", with(removal("X", plan.ApprovalDataLoss), func(it *plan.Item) { it.Disposable = true })},
+		{"replace data", change(action.Replace, plan.ApprovalReplace, plan.ApprovalDataLoss)},
+		{"update that loses data", change(action.Update, plan.ApprovalChange, plan.ApprovalDataLoss)},
+		{"delete what retained data needs", with(removal("X", plan.ApprovalDataLoss), func(it *plan.Item) {
 			it.Lose(words.LosesNeededByRetained.With("Orders"))
 		})},
-		{"take over", change(action.Adopt, plan.GrantAdopt)},
-		{"delete what is probably yours", removal("X", plan.GrantPresumed)},
-		{"overwrite in a rollback", change(action.Update, plan.GrantChange, plan.GrantOverwrite)},
+		{"take over", change(action.Adopt, plan.ApprovalAdopt)},
+		{"delete what is probably yours", removal("X", plan.ApprovalPresumed)},
+		{"overwrite in a rollback", change(action.Update, plan.ApprovalChange, plan.ApprovalOverwrite)},
 	}
 }
 
@@ -135,7 +135,7 @@ func leastFlags(t *testing.T, p *plan.Plan) string {
 			p.ChooseRevisions(try.allow.Revisions)
 		}
 		try.allow = withConstructParts(p, try.allow)
-		given, err := grantsByName(p, command.Invocation{Allow: try.allow})
+		given, err := approvalsByName(p, command.Invocation{Allow: try.allow})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -148,7 +148,7 @@ func leastFlags(t *testing.T, p *plan.Plan) string {
 }
 
 func allowedByFile(p *plan.Plan) string {
-	given := plan.Grants{}
+	given := plan.Approvals{}
 	given.GiveImplied(p, plan.ByFlags)
 	given.Allow(p, plan.Allowance{Deletes: []string{"*"}, Replaces: []string{"*=delete-first"}, Unguarded: []string{"*"}})
 	return yesOrNo(given.Covers(&p.Items[0]))
@@ -182,7 +182,7 @@ func watched(p *plan.Plan) string {
 	ws.Types.Lookup = func(typ string) (*resource.Schema, bool) {
 		return &resource.Schema{RevisionTraits: resource.RevisionTraits{Revision: typ == "version"}}, true
 	}
-	return yesOrNo((&Runner{Workspace: ws}).watchGrants(p).Covers(&p.Items[0]))
+	return yesOrNo((&Runner{Workspace: ws}).watchApprovals(p).Covers(&p.Items[0]))
 }
 
 func yesOrNo(isApproved bool) string {

@@ -103,7 +103,7 @@ func (p *Proposal) addDoubts(names map[words.Code][]string, part *Part) {
 		names[doubt] = append(names[doubt], bundle.Qualify(plan.Entry{Path: part.Path}, table.Typed(it.ID)))
 	}
 	isSent := map[*plan.Item]bool{}
-	for _, it := range part.Plan.Approve(plan.GrantsOf(p.Approvals(part)).Covers).Started() {
+	for _, it := range part.Plan.Approve(plan.ApprovalsOf(p.ApprovedItems(part)).Covers).Started() {
 		isSent[it] = true
 	}
 	for _, it := range lists.Where(part.Plan.Items, func(it *plan.Item) bool { return it.Action != action.Noop }) {
@@ -116,7 +116,7 @@ func (p *Proposal) addDoubts(names map[words.Code][]string, part *Part) {
 			add(words.DoubtIndex, it)
 		case resource.IsCustom(it.Type):
 			add(words.DoubtCustom, it)
-		case slices.Contains(it.Needs, plan.GrantDataLoss): // reclaim.yaml may approve that, but meant it for a person's command.
+		case slices.Contains(it.Needs, plan.ApprovalDataLoss): // reclaim.yaml may approve that, but meant it for a person's command.
 			add(words.DoubtLoses, it)
 		case !it.Removal && (!isSent[it] || !it.NeedsOnlyYes()):
 			add(words.DoubtPartial, it)

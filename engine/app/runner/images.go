@@ -13,8 +13,8 @@ import (
 func (rn *Runner) publishImages(ctx context.Context, parts []*Part, deferred []*prepare.Step, ctl prepare.Control) error {
 	var stacks []asset.StackImages
 	for _, part := range parts {
-		grants := plan.GrantsOf(part.approvals)
-		changes := part.Plan.HasTemplate() && grants.CoversAny(part.Plan)
+		approvals := plan.ApprovalsOf(part.approvals)
+		changes := part.Plan.HasTemplate() && approvals.CoversAny(part.Plan)
 		mayUpload := changes || prepare.AnnouncesOnlyAssets(part.Plan)
 		if part.leftOut || part.Spent || !mayUpload {
 			continue
@@ -24,7 +24,7 @@ func (rn *Runner) publishImages(ctx context.Context, parts []*Part, deferred []*
 			return err
 		}
 		if changes || rn.uploader.RestoresAssets(ctx, c, part.Plan) {
-			stacks = append(stacks, rn.uploader.ApprovedImages(c, grants))
+			stacks = append(stacks, rn.uploader.ApprovedImages(c, approvals))
 		}
 	}
 	if len(stacks) == 0 {

@@ -48,7 +48,7 @@ func (rn *Runner) idToLetGo(ctx context.Context, p *plan.Plan, answer string) (s
 	}
 	id, err := p.Names().Resolve(name, func(id string) bool { return p.Item(id, 0).Removal })
 	if err != nil {
-		return "", fmt.Errorf("%s %w", plan.GrantLetGo.Flag(), err)
+		return "", fmt.Errorf("%s %w", plan.ApprovalLetGo.Flag(), err)
 	}
 	if it := p.Item(id, 0); it != nil {
 		if physical != "" && physical != it.Physical {
@@ -61,7 +61,7 @@ func (rn *Runner) idToLetGo(ctx context.Context, p *plan.Plan, answer string) (s
 		return "", err
 	}
 	if removed.Lookup(name) == nil {
-		return "", p.NoSuchItem(plan.GrantLetGo.Flag(), name)
+		return "", p.NoSuchItem(plan.ApprovalLetGo.Flag(), name)
 	}
 	rn.Tell(words.ApprovalSpent.With(name))
 	return "", nil

@@ -58,7 +58,7 @@ func (rn *Runner) saveSource(ctx context.Context, part *Part) (digest string, _ 
 // limits returns the logical IDs to which --only or the user's ticks limit a part, or nil. Leaving a row unticked that
 // needs an approval of its own is no limit, because finishing asks for that approval again.
 func (p *Part) limits() []string {
-	ticked := plan.GrantsOf(p.approvals)
+	ticked := plan.ApprovalsOf(p.approvals)
 	isUnticked := func(it *plan.Item) bool { return it.CanRun() && it.NeedsOnlyYes() && !ticked.Covers(it) }
 	if p.picked && p.Plan.Any(isUnticked) {
 		return lists.SortedKeys(ticked)
@@ -94,7 +94,7 @@ func (rn *Runner) uploadUnlessStarted(ctx context.Context, part *Part, ctl prepa
 		return
 	}
 	if c := part.bound; c != nil && !part.leftOut {
-		optional.Step(rn.uploader.PublishFiles(ctx, c.Stack, c.Plan, plan.GrantsOf(part.approvals), ctl))
+		optional.Step(rn.uploader.PublishFiles(ctx, c.Stack, c.Plan, plan.ApprovalsOf(part.approvals), ctl))
 	}
 }
 

@@ -51,19 +51,19 @@ func (p *Proposal) NoteUnsent(step *prepare.Step, waiting, unticked []*plan.Item
 
 // enterChoice fills in choice with what the user has approved, unticked or skipped in one stack.
 func (p *Proposal) enterChoice(step *prepare.Step, choice *release.StackChoice) {
-	var granted plan.Grants
+	var given plan.Approvals
 	for _, part := range lists.Filter(p.Parts, func(part *Part) bool { return part.Step == step }) {
-		granted = plan.GrantsOf(p.Approvals(part))
+		given = plan.ApprovalsOf(p.ApprovedItems(part))
 		isSkippedByUser := !p.picked && !step.Request.Yes && p.leavesOut(part) && !part.isStalled()
 		if isSkippedByUser { // The user has declined the whole stack at a prompt, and later stacks run anyway.
-			choice.HoldsUp = func(*plan.Item) bool { return false }
+			choice.Delays = func(*plan.Item) bool { return false }
 		}
 	}
 	rows := p.unsent[step]
-	choice.Approved = func(it *plan.Item) bool { return granted.Covers(it) || rows.waiting[it.Ref()] }
+	choice.Approved = func(it *plan.Item) bool { return given.Covers(it) || rows.waiting[it.Ref()] }
 	choice.Declined = rows.unticked
 	if p.picked {
-		choice.Sent = granted
+		choice.Sent = given
 	}
 }
 
@@ -82,7 +82,7 @@ func (p *Proposal) howToRestoreConsumer(unread *release.UnreadSource) words.Mess
 	table := unread.Needs.Names()
 	needed := lists.Where(unread.Needs.Items, (*plan.Item).CanRun)
 	changes := lists.Map(needed, func(it *plan.Item) string { return string(it.Action) + " " + table.Typed(it.ID) })
-	if slices.ContainsFunc(needed, func(it *plan.Item) bool { return it.Asks(plan.GrantDataLoss) }) {
+	if slices.ContainsFunc(needed, func(it *plan.Item) bool { return it.Asks(plan.ApprovalDataLoss) }) {
 		return words.ConsumerNeeds.With(workspace.ShortList(changes), how)
 	}
 	return words.ConsumerNeedsHarmless.With(workspace.ShortList(changes), how)

@@ -23,16 +23,16 @@ func (p *Proposal) checkImportersFollow() error {
 	if !slices.ContainsFunc(p.Parts, func(part *Part) bool { return len(part.Change.Impacts)+len(part.Change.Readings) > 0 }) {
 		return nil
 	}
-	granted := map[*prepare.Step]plan.Grants{}
+	given := map[*prepare.Step]plan.Approvals{}
 	stalled := map[*prepare.Step]map[record.Ref]bool{}
 	for _, part := range p.Parts {
-		granted[part.Step] = plan.GrantsOf(p.Approvals(part))
+		given[part.Step] = plan.ApprovalsOf(p.ApprovedItems(part))
 		stalled[part.Step] = part.stalled
 	}
 	runs := func(s *prepare.Step, it *plan.Item) bool {
 		// No prompt offers a stalled change (proposal_stalled.go), so the user has not declined it.
 		wasNotAsked := stalled[s][it.Ref()] && !s.Request.Yes
-		return granted[s].Covers(it) || wasNotAsked || it.LetsOtherStacksGoBack()
+		return given[s].Covers(it) || wasNotAsked || it.LetsOtherStacksGoBack()
 	}
 	for _, part := range p.Parts {
 		if err := p.PlanSet.CheckImportersOf(part.Step, runs); err != nil {
@@ -49,8 +49,8 @@ func (p *Proposal) changeOfReader(u state.Use) (_ *plan.Item, willRun bool) {
 	if _, hasEnded := p.ended.Load(step); change == nil || at < 0 || hasEnded {
 		return change, false
 	}
-	granted := plan.GrantsOf(p.Parts[at].approvals)
-	return change, step.ObstacleTo(change, func(_ *prepare.Step, it *plan.Item) bool { return granted.Covers(it) }) == nil
+	given := plan.ApprovalsOf(p.Parts[at].approvals)
+	return change, step.ObstacleTo(change, func(_ *prepare.Step, it *plan.Item) bool { return given.Covers(it) }) == nil
 }
 
 // checkValuesTicked refuses a UI selection that includes an importing stack, but not the changes that produce the values
@@ -97,7 +97,7 @@ func (p *Proposal) untickedSource(answer resource.Answered) string {
 		return ""
 	}
 	exporter := p.Parts[i]
-	ticked := plan.GrantsOf(exporter.approvals)
+	ticked := plan.ApprovalsOf(exporter.approvals)
 	for _, it := range producersOf(answer, exporter.Plan) {
 		if prepare.IsChange(it) && !ticked.Covers(it) {
 			return plan.Qualified(exporter.Path, exporter.Plan.Names().Typed(it.ID))

@@ -51,7 +51,7 @@ func UnansweredMove(plans plan.Bundle, approves func(record.StackID, *plan.Item)
 func (p *Proposal) approves(stack record.StackID, it *plan.Item) bool {
 	for _, part := range p.Parts {
 		if part.Plan.Stack == stack {
-			return plan.GrantsOf(p.Approvals(part)).Covers(it)
+			return plan.ApprovalsOf(p.ApprovedItems(part)).Covers(it)
 		}
 	}
 	return false

@@ -34,8 +34,8 @@ func (p *Proposal) findStalled() {
 		items := lists.Where(part.Plan.Items, func(it *plan.Item) bool {
 			return it.CanRun() && (neverStarts || waits[it].For != "")
 		})
-		holdsUp := part.Change.BlocksOthers(part.Plan) || slices.ContainsFunc(items, part.Change.IsHeldUpBy)
-		unfinished[part.Step] = neverStarts || holdsUp
+		delays := part.Change.BlocksOthers(part.Plan) || slices.ContainsFunc(items, part.Change.IsDelayedBy)
+		unfinished[part.Step] = neverStarts || delays
 		part.stalled = map[record.Ref]bool{}
 		for _, it := range items {
 			part.stalled[it.Ref()] = true

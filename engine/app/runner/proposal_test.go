@@ -20,15 +20,15 @@ import (
 )
 
 func create(id string) plan.Item {
-	return plan.Item{ID: id, Gen: 1, Action: action.Create, Needs: []plan.Grant{plan.GrantChange}}
+	return plan.Item{ID: id, Gen: 1, Action: action.Create, Needs: []plan.Approval{plan.ApprovalChange}}
 }
 
-func removal(id string, more ...plan.Grant) plan.Item {
-	return plan.Item{ID: id, Gen: 1, Action: action.Delete, Removal: true, Calls: []string{"Delete"}, Needs: append(more, plan.GrantDelete)}
+func removal(id string, more ...plan.Approval) plan.Item {
+	return plan.Item{ID: id, Gen: 1, Action: action.Delete, Removal: true, Calls: []string{"Delete"}, Needs: append(more, plan.ApprovalDelete)}
 }
 
 func retained(id string) plan.Item {
-	return plan.Item{ID: id, Gen: 1, Action: action.Retain, Removal: true, Needs: []plan.Grant{plan.GrantChange}}
+	return plan.Item{ID: id, Gen: 1, Action: action.Retain, Removal: true, Needs: []plan.Approval{plan.ApprovalChange}}
 }
 
 func supersededRevision(id string) plan.Item {
@@ -47,7 +47,7 @@ func proposalOf(t *testing.T, s *prepare.Step, allow command.Allow) *Proposal {
 	t.Helper()
 	asked := command.Invocation{Allow: allow}
 	p := s.Change.Plan
-	given, err := grantsByName(p, asked)
+	given, err := approvalsByName(p, asked)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -87,7 +87,7 @@ func TestWhatAProposalRefuses(t *testing.T) {
 
 		"all of it is approved":    {step: deployOf(create("Logs"), removal("Jobs")), allow: yesAndDeletes, whole: true},
 		"a delete is missing":      {step: deployOf(create("Logs"), removal("Jobs")), allow: yes, whole: true, want: words.NothingSent},
-		"a loss of data is":        {step: deployOf(removal("Jobs", plan.GrantDataLoss)), allow: yesAndDeletes, whole: true, want: words.NothingSent},
+		"a loss of data is":        {step: deployOf(removal("Jobs", plan.ApprovalDataLoss)), allow: yesAndDeletes, whole: true, want: words.NothingSent},
 		"a resource is blocked":    {step: deployOf(create("Logs"), blocked), allow: yes, whole: true, want: words.NothingSent},
 		"a person has answered no": {step: deployOf(create("Logs")), whole: true, want: words.NotApproved},
 	} {
@@ -105,14 +105,14 @@ func TestWhatAProposalRefuses(t *testing.T) {
 
 // S25
 func TestWhatATypedYesApproves(t *testing.T) {
-	step := stepOf("shop", plan.VerbDeploy, create("Logs"), supersededRevision("V1"), removal("Jobs"), removal("Orders", plan.GrantDataLoss))
+	step := stepOf("shop", plan.VerbDeploy, create("Logs"), supersededRevision("V1"), removal("Jobs"), removal("Orders", plan.ApprovalDataLoss))
 	for why, c := range map[string]struct {
-		deletes  []string    // by the flag
-		standing plan.Grants // by reclaim.yaml
+		deletes  []string       // by the flag
+		standing plan.Approvals // by reclaim.yaml
 		want     string
 	}{
 		"ordinary changes and superseded revisions": {want: "Logs V1"},
-		"what reclaim.yaml approves":                {standing: plan.Grants{"Jobs": {plan.GrantDelete}}, want: "Logs V1 Jobs"},
+		"what reclaim.yaml approves":                {standing: plan.Approvals{"Jobs": {plan.ApprovalDelete}}, want: "Logs V1 Jobs"},
 		"no loss of data":                           {deletes: []string{"*"}, want: "Logs V1 Jobs"},
 	} {
 		p := proposalOf(t, step, command.Allow{Deletes: c.deletes})
@@ -137,7 +137,7 @@ func TestWatchRemovesNothingButRevisions(t *testing.T) {
 	version.Type = "version"
 	gone := removal("Jobs")
 	gone.Calls = nil
-	gone.Needs = []plan.Grant{plan.GrantChange}
+	gone.Needs = []plan.Approval{plan.ApprovalChange}
 	for why, c := range map[string]struct {
 		item plan.Item
 		runs bool
@@ -147,11 +147,11 @@ func TestWatchRemovesNothingButRevisions(t *testing.T) {
 		"the record of what is gone":       {gone, true},
 		"a delete":                         {removal("Jobs"), false},
 		"a removal that --yes would cover": {retained("Orders"), false},
-		"a replacement":                    {plan.Item{ID: "Jobs", Action: action.Replace, Needs: []plan.Grant{plan.GrantReplace}}, false},
-		"a take-over":                      {plan.Item{ID: "Logs", Action: action.Adopt, Needs: []plan.Grant{plan.GrantAdopt}}, false},
+		"a replacement":                    {plan.Item{ID: "Jobs", Action: action.Replace, Needs: []plan.Approval{plan.ApprovalReplace}}, false},
+		"a take-over":                      {plan.Item{ID: "Logs", Action: action.Adopt, Needs: []plan.Approval{plan.ApprovalAdopt}}, false},
 	} {
-		grants := (&Runner{Workspace: ws}).watchGrants(&plan.Plan{Items: []plan.Item{c.item}})
-		if got := grants.Covers(&c.item); got != c.runs {
+		approvals := (&Runner{Workspace: ws}).watchApprovals(&plan.Plan{Items: []plan.Item{c.item}})
+		if got := approvals.Covers(&c.item); got != c.runs {
 			t.Errorf("%s runs: %t", why, got)
 		}
 	}

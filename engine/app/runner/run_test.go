@@ -18,7 +18,7 @@ func TestAnUntickedOldVersionHoldsUpNoOtherStack(t *testing.T) {
 	}}
 	run := &StackRun{
 		Step: &prepare.Step{Change: &prepare.Change{Plan: p}},
-		Part: &Part{Plan: p, picked: true, approvals: []plan.Approval{{ID: "Jobs", Gen: 2, Grants: []plan.Grant{plan.GrantChange}}}},
+		Part: &Part{Plan: p, picked: true, approvals: []plan.ApprovedItem{{ID: "Jobs", Gen: 2, Approvals: []plan.Approval{plan.ApprovalChange}}}},
 		Result: &Result{Outcome: deploy.Outcome{Exit: deploy.ExitBlocked, Items: []deploy.ItemResult{
 			{ID: "Jobs", Gen: 2, Action: action.Update, Result: event.Done},
 			{ID: "Jobs", Gen: 1, Action: action.Delete, Result: event.Blocked},

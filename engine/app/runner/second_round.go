@@ -65,9 +65,9 @@ func (p *Proposal) nextRound(unpublished map[record.StackID][]decide.Unpublished
 
 // finishLater leaves the verification to the second round, with the removals that have waited for it.
 func (p *Proposal) finishLater(runs []*StackRun) {
-	postponed := map[*prepare.Step][]plan.Approval{}
+	postponed := map[*prepare.Step][]plan.ApprovedItem{}
 	for _, r := range lists.Filter(runs, (*StackRun).hasRun) {
-		postponed[r.Step] = lists.Filter(r.Part.approvals, func(a plan.Approval) bool {
+		postponed[r.Step] = lists.Filter(r.Part.approvals, func(a plan.ApprovedItem) bool {
 			isSkipped := func(it deploy.ItemResult) bool { return it.ID == a.ID && it.Result == event.Skipped }
 			_, droppedIndexes := cmp.Or(r.Part.Plan.Item(a.ID, a.Gen), &plan.Item{}).IndexEdits()
 			return len(droppedIndexes) > 0 || slices.ContainsFunc(r.Result.Items, isSkipped)
@@ -77,11 +77,11 @@ func (p *Proposal) finishLater(runs []*StackRun) {
 }
 
 // approvePostponed repeats the approvals of the removals that the first round has postponed. They approve no new replacement.
-func approvePostponed(given plan.Grants, part *Part) {
+func approvePostponed(given plan.Approvals, part *Part) {
 	for _, a := range part.PostponedApprovals() {
 		isReplaced := part.Plan.Any(func(it *plan.Item) bool { return it.ID == a.ID && it.Action == action.Replace })
 		if !isReplaced {
-			given.Give(a.ID, a.Grants...)
+			given.Give(a.ID, a.Approvals...)
 			given.FinishReplacements(part.Plan)
 		}
 	}

@@ -32,9 +32,9 @@ func (si *Reader) ChangedSince(ctx context.Context, p *plan.Plan) (Since, error)
 	return workspace.Read(ctx, si.Workspace, func(v record.View) (Since, error) {
 		runs, err := workspace.RunsOf(v, p.Stack)
 		lock, lockErr := si.LockOf(v, p.Stack)
-		since.Runs = slices.DeleteFunc(runs, func(e record.Run) bool {
-			stillRuns := lock != nil && lock.RunID == e.ID
-			return e.Began.Before(p.MadeAt) && !e.Ended.After(p.MadeAt) && !stillRuns
+		since.Runs = slices.DeleteFunc(runs, func(run record.Run) bool {
+			stillRuns := lock != nil && lock.RunID == run.ID
+			return run.Began.Before(p.MadeAt) && !run.Ended.After(p.MadeAt) && !stillRuns
 		})
 		if err := errors.Join(err, lockErr); err != nil || len(since.Runs) == 0 {
 			return since, err
@@ -49,7 +49,7 @@ func (si *Reader) ChangedSince(ctx context.Context, p *plan.Plan) (Since, error)
 func changedRecords(v record.View, p *plan.Plan, runs []record.Run) ([]RecordChange, error) {
 	writers := map[string]*record.Run{}
 	err := EachStep(v, p.Stack, func(step *record.Step) {
-		if i := slices.IndexFunc(runs, func(e record.Run) bool { return e.ID == step.RunID }); i >= 0 && step.ID != "" {
+		if i := slices.IndexFunc(runs, func(run record.Run) bool { return run.ID == step.RunID }); i >= 0 && step.ID != "" {
 			writers[step.ID] = &runs[i]
 		}
 	})
@@ -81,15 +81,15 @@ func (si *Reader) RunOf(ctx context.Context, p *plan.Plan) (*record.Run, error) 
 
 // IsRunOf reports whether run e applied plan p. It also compares times, because planning again can produce the same
 // fingerprint.
-func IsRunOf(e *record.Run, p *plan.Plan) bool {
-	return e.Plan == p.Fingerprint && !e.Began.Before(p.MadeAt)
+func IsRunOf(run *record.Run, p *plan.Plan) bool {
+	return run.Plan == p.Fingerprint && !run.Began.Before(p.MadeAt)
 }
 
 // RunOf returns the first element of runs that applied p, or nil.
 func RunOf(runs []record.Run, p *plan.Plan) *record.Run {
 	for i := range runs {
-		if e := &runs[i]; IsRunOf(e, p) {
-			return e
+		if run := &runs[i]; IsRunOf(run, p) {
+			return run
 		}
 	}
 	return nil

@@ -59,7 +59,7 @@ func (si *Reader) readComparison(v record.View, stack record.StackID, since []*r
 	isLater := map[string]bool{}
 	for _, run := range slices.Backward(runs) {
 		isLater[run.ID] = true
-		if !slices.ContainsFunc(since, func(e *record.Run) bool { return e.ID == run.ID }) {
+		if !slices.ContainsFunc(since, func(other *record.Run) bool { return other.ID == run.ID }) {
 			continue
 		}
 		p, err := plan.LoadUsable(v, run.Plan)

@@ -54,7 +54,7 @@ func (si *Reader) Remainder(ctx context.Context, id string, named []string) (*Re
 		if err != nil {
 			return nil, err
 		}
-		at := slices.IndexFunc(runs, func(e record.Run) bool { return e.ID == id })
+		at := slices.IndexFunc(runs, func(run record.Run) bool { return run.ID == id })
 		return si.remainderOf(v, &runs[at], named)
 	})
 }
@@ -108,7 +108,7 @@ func firstOfFinish(v record.View, run *record.Run) (*record.Run, error) {
 		if err := record.SkipDamaged(err); err != nil {
 			return nil, err
 		}
-		if at := slices.IndexFunc(runs, func(e record.Run) bool { return e.ID == run.Basis.FromStore }); at >= 0 {
+		if at := slices.IndexFunc(runs, func(other record.Run) bool { return other.ID == run.Basis.FromStore }); at >= 0 {
 			return &runs[at], nil
 		}
 	}
@@ -261,6 +261,6 @@ func (si *Reader) IsLockOfProcess(ctx context.Context, lock record.Lock, run str
 	if err != nil {
 		return false
 	}
-	isOfProcess := func(e record.Run) bool { return e.ID == run && e.Owner == lock.Owner }
+	isOfProcess := func(other record.Run) bool { return other.ID == run && other.Owner == lock.Owner }
 	return slices.ContainsFunc(optional.Value(si.Runs(ctx, stack)), isOfProcess)
 }

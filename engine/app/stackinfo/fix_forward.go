@@ -39,12 +39,12 @@ func IsReleaseStuck(rest plan.Bundle) bool {
 		return rest.Merged().Any((*plan.Item).IsBlockedForGood)
 	}
 	canUpdate := func(it *plan.Item) bool { return needsRestoring(it) && it.Action != action.Blocked }
-	next := slices.IndexFunc(rest, func(e plan.Entry) bool { return e.Plan.Any(holdsUpRelease) })
+	next := slices.IndexFunc(rest, func(e plan.Entry) bool { return e.Plan.Any(delaysRelease) })
 	return next >= 0 && rest[next].Plan.Any((*plan.Item).IsBlockedForGood) && !rest[next].Plan.Any(canUpdate)
 }
 
-// holdsUpRelease reports whether the later stacks of a release's rollback wait for an item.
-func holdsUpRelease(it *plan.Item) bool {
+// delaysRelease reports whether the later stacks of a release's rollback wait for an item.
+func delaysRelease(it *plan.Item) bool {
 	return needsRestoring(it) && !it.IsOfDeletedResource() && !it.LetsOtherStacksGoBack()
 }
 

@@ -43,9 +43,9 @@ func (si *Reader) AlwaysLeavesSourceUnread(rest plan.Bundle, ofRelease bool) boo
 
 // leavesSourceUnread reports whether an unattended rollback with some approvals has a release.UnreadSource.
 func (si *Reader) leavesSourceUnread(rest plan.Bundle, ofRelease bool, approved func(*plan.Item) bool) bool {
-	holdsUp := func(it *plan.Item) bool { return holdsUpRelease(it) || (!ofRelease && it.IsOfDeletedResource()) }
+	delays := func(it *plan.Item) bool { return delaysRelease(it) || (!ofRelease && it.IsOfDeletedResource()) }
 	stacks := lists.Map(rest, func(e plan.Entry) release.StackChoice {
-		return release.StackChoice{Entry: e, Approved: approved, HoldsUp: holdsUp}
+		return release.StackChoice{Entry: e, Approved: approved, Delays: delays}
 	})
 	return release.FindUnreadSource(stacks, si.Types.Lookup) != nil
 }
@@ -65,7 +65,7 @@ func restoresRoutinely(rest plan.Bundle, ofRelease bool) bool {
 			return !slices.ContainsFunc(rest[i+1:], func(later plan.Entry) bool { return cannotFollow(later.Plan, e.Plan) })
 		}
 		hasWork := e.Plan.HasChanges() || e.Plan.CountBlocked() > 0
-		stopsLaterStacks := e.Plan.Any(holdsUpRelease) || (hasWork && !ofRelease)
+		stopsLaterStacks := e.Plan.Any(delaysRelease) || (hasWork && !ofRelease)
 		if stopsLaterStacks {
 			return false
 		}

@@ -60,7 +60,7 @@ func (si *Reader) removedIDs(ctx context.Context, id record.StackID) (map[string
 		runs, runErr := v.Runs(id)
 		stepErr := EachStep(v, id, func(step *record.Step) {
 			ids[step.ID] = step.ID != ""
-			isRollback := func(e record.Run) bool { return e.ID == step.RunID && e.Of != "" }
+			isRollback := func(run record.Run) bool { return run.ID == step.RunID && run.Of != "" }
 			if step.Name == record.StepDropped(step.ID) && slices.ContainsFunc(runs, isRollback) {
 				rolledBack[step.ID] = true
 			}
@@ -107,7 +107,7 @@ func (si *Reader) FindRun(ctx context.Context, run string) (record.StackID, erro
 		}
 		for _, id := range ids {
 			runs, err := v.Runs(id)
-			if err != nil || slices.ContainsFunc(runs, func(e record.Run) bool { return e.ID == run }) {
+			if err != nil || slices.ContainsFunc(runs, func(other record.Run) bool { return other.ID == run }) {
 				return id, err
 			}
 		}

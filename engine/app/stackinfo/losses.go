@@ -27,12 +27,12 @@ func UndoesVerifiedRelease(runs []record.Run, undone string) bool {
 // WithoutDataLoss drops the suggestions that approve a loss of data. After the rollback of a verified release, a new queue is only
 // named, because its fix will use the queue again, and whoever reads a failed job may paste its next command.
 func WithoutDataLoss(advice command.Suggestions) command.Suggestions {
-	return lists.Filter(advice, func(s command.Suggestion) bool { return !strings.Contains(s.Approvals, plan.GrantDataLoss.Flag()) })
+	return lists.Filter(advice, func(s command.Suggestion) bool { return !strings.Contains(s.Approvals, plan.ApprovalDataLoss.Flag()) })
 }
 
 // LostGuards lists the guards that a plan bypasses with --allow-unguarded, by resource, or returns "".
 func LostGuards(p *plan.Plan) string {
-	unguarded := lists.Where(p.Items, func(it *plan.Item) bool { return slices.Contains(it.Needs, plan.GrantUnguarded) })
+	unguarded := lists.Where(p.Items, func(it *plan.Item) bool { return slices.Contains(it.Needs, plan.ApprovalUnguarded) })
 	if len(unguarded) == 0 {
 		return ""
 	}
@@ -43,7 +43,7 @@ func LostGuards(p *plan.Plan) string {
 // LostData names the data that a plan deletes or leaves behind, or is "".
 func LostData(p *plan.Plan) string {
 	losing := lists.Where(p.Items, func(it *plan.Item) bool {
-		return it.CanRun() && (it.LeavesData || slices.Contains(it.Needs, plan.GrantDataLoss))
+		return it.CanRun() && (it.LeavesData || slices.Contains(it.Needs, plan.ApprovalDataLoss))
 	})
 	if len(losing) == 0 {
 		return ""

@@ -15,7 +15,7 @@ import (
 
 func deleteOfData(id string) plan.Item {
 	return plan.Item{ID: id, Gen: 1, Physical: strings.ToLower(id) + "-1", Action: action.Delete, Removal: true,
-		Needs: []plan.Grant{plan.GrantDataLoss}}
+		Needs: []plan.Approval{plan.ApprovalDataLoss}}
 }
 
 // S25, S74
@@ -37,7 +37,7 @@ func TestEachLossOfDataIsNamedOnce(t *testing.T) {
 		items []plan.Item
 		want  []string // of names
 	}{
-		"a delete without data":              {[]plan.Item{{ID: "Api", Action: action.Delete, Needs: []plan.Grant{plan.GrantDelete}}}, nil},
+		"a delete without data":              {[]plan.Item{{ID: "Api", Action: action.Delete, Needs: []plan.Approval{plan.ApprovalDelete}}}, nil},
 		"a delete of data":                   {[]plan.Item{deleteOfData("Orders")}, []string{"Orders"}},
 		"a blocked delete":                   {[]plan.Item{blocked}, nil},
 		"a retained table is left unused":    {[]plan.Item{retained}, []string{"Orders"}},

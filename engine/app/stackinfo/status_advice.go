@@ -183,7 +183,7 @@ func (si *Reader) resumption(v record.View, run *record.Run, stack string, rests
 		if run.Release.IsRollback() {
 			rest = rests.ofRelease(run.Release).Merged()
 		}
-		resume.Approvals = plan.Grants{}.MissingFlags(rest)
+		resume.Approvals = plan.Approvals{}.MissingFlags(rest)
 		resume.Loses = Losses(rest)
 		resume.Caution = CautionOfOverwrites(rest)
 	default:

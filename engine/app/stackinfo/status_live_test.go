@@ -43,7 +43,7 @@ func TestAStackIsMixedAfterARollbackThatKeptAHotfix(t *testing.T) {
 		{ID: "bad", Verb: record.VerbDeploy, Plan: "b", Ended: time.Unix(2, 0)},
 		{ID: "hotfix", Verb: record.VerbDeploy, Plan: "c", Ended: time.Unix(3, 0), Only: []string{"Cart"}},
 		{ID: "back", Verb: record.VerbRollback, Plan: "d", Ended: time.Unix(4, 0), Of: "bad",
-			Basis: record.Basis{AsOf: "good", Layers: map[string]string{"Cart": "hotfix"}}},
+			Basis: record.Basis{AsOf: "good", Overlays: map[string]string{"Cart": "hotfix"}}},
 	})
 	if s.Running.Deploy.ID != "good" || !s.Running.IsMixed {
 		t.Errorf("%s runs, mixed: %t", s.Running.Deploy.ID, s.Running.IsMixed)

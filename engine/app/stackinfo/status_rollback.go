@@ -57,7 +57,7 @@ func missedRollback(v record.View, runs []record.Run) string {
 	if failed == nil {
 		return ""
 	}
-	target := record.TargetBefore(runs, slices.IndexFunc(runs, func(e record.Run) bool { return e.ID == failed.ID }))
+	target := record.TargetBefore(runs, slices.IndexFunc(runs, func(run record.Run) bool { return run.ID == failed.ID }))
 	if target < 0 || runs[target].Basis.Source == "" {
 		return ""
 	}

@@ -72,8 +72,8 @@ func isDestroyed(v record.View, id record.StackID, runs []record.Run) (bool, err
 	if record.DestroyedLast(runs) {
 		return true, nil
 	}
-	isCleanUp := func(e record.Run) bool {
-		return e.IsCleanUp() || slices.Contains([]string{record.VerbRestore, record.VerbForget, record.VerbLeave}, e.Verb)
+	isCleanUp := func(run record.Run) bool {
+		return run.IsCleanUp() || slices.Contains([]string{record.VerbRestore, record.VerbForget, record.VerbLeave}, run.Verb)
 	}
 	if !slices.ContainsFunc(runs, isCleanUp) { // That spares most stacks a copy of all their runs.
 		return false, nil

@@ -16,14 +16,14 @@ import (
 
 // AllowProblems checks the patterns under allow: in reclaim.yaml.
 func (t Types) AllowProblems(allow project.Allow) template.Problems {
-	return slices.Concat(t.PatternProblems(allow.Deletes, plan.GrantDelete), t.PatternProblems(allow.Replaces, plan.GrantReplace),
-		t.PatternProblems(allow.Unguarded, plan.GrantUnguarded))
+	return slices.Concat(t.PatternProblems(allow.Deletes, plan.ApprovalDelete), t.PatternProblems(allow.Replaces, plan.ApprovalReplace),
+		t.PatternProblems(allow.Unguarded, plan.ApprovalUnguarded))
 }
 
 // PatternProblems is CheckPattern for a list in reclaim.yaml.
-func (t Types) PatternProblems(patterns []project.Pattern, grant plan.Grant) (problems template.Problems) {
+func (t Types) PatternProblems(patterns []project.Pattern, approval plan.Approval) (problems template.Problems) {
 	for _, pattern := range patterns {
-		if err := t.CheckPattern(pattern.Text, grant); err != nil {
+		if err := t.CheckPattern(pattern.Text, approval); err != nil {
 			pattern.At.Text = err.Error()
 			problems = append(problems, pattern.At)
 		}
@@ -33,10 +33,10 @@ func (t Types) PatternProblems(patterns []project.Pattern, grant plan.Grant) (pr
 
 // CheckPattern rejects an approval pattern that can never match. A pattern that merely matches no current resource is
 // valid.
-func (t Types) CheckPattern(entry string, grant plan.Grant) error {
+func (t Types) CheckPattern(entry string, approval plan.Approval) error {
 	pattern, order, ordered := strings.Cut(entry, "=")
 	switch {
-	case ordered && grant != plan.GrantReplace:
+	case ordered && approval != plan.ApprovalReplace:
 		return words.OrderOfNoReplacement.With(entry)
 	case ordered && order != string(plan.DeleteFirst):
 		return words.BadOrder.With(entry, plan.DeleteFirst)

@@ -17,21 +17,21 @@ func TestAPatternIsRefusedOnlyIfItCanNeverFit(t *testing.T) {
 		Refused: func(string) string { return "" },
 	}
 	for _, c := range []struct {
-		grant   plan.Grant
-		pattern string
-		want    words.Code
+		approval plan.Approval
+		pattern  string
+		want     words.Code
 	}{
-		{plan.GrantDelete, queue, ""},
-		{plan.GrantDelete, "AWS::Future::*", ""},
-		{plan.GrantDelete, "Api/*", ""},
-		{plan.GrantDelete, "AWS::SQS::Quue", words.TypeMisspelt},
-		{plan.GrantDelete, queue + "=delete-first", words.OrderOfNoReplacement},
-		{plan.GrantReplace, queue + "=delete-first", ""},
-		{plan.GrantReplace, queue + "=later", words.BadOrder},
+		{plan.ApprovalDelete, queue, ""},
+		{plan.ApprovalDelete, "AWS::Future::*", ""},
+		{plan.ApprovalDelete, "Api/*", ""},
+		{plan.ApprovalDelete, "AWS::SQS::Quue", words.TypeMisspelt},
+		{plan.ApprovalDelete, queue + "=delete-first", words.OrderOfNoReplacement},
+		{plan.ApprovalReplace, queue + "=delete-first", ""},
+		{plan.ApprovalReplace, queue + "=later", words.BadOrder},
 	} {
-		err := types.CheckPattern(c.pattern, c.grant)
+		err := types.CheckPattern(c.pattern, c.approval)
 		if got, _ := errors.AsType[words.Message](err); got.Code != c.want || (err == nil) != (c.want == "") {
-			t.Errorf("%s %s: got %v, want the code %q", c.grant.Flag(), c.pattern, err, c.want)
+			t.Errorf("%s %s: got %v, want the code %q", c.approval.Flag(), c.pattern, err, c.want)
 		}
 	}
 }

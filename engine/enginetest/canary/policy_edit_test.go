@@ -109,7 +109,7 @@ func TestAnotherKindOfPolicyKeepsAnOwedRefresh(t *testing.T) {
 		w.onRefresh(awssim.NeverReady)
 		w.run(w.planImage(2, rollsWithSignals), deploy.ExitError)
 		again := w.planImage(2, swaps)
-		if it := again.Plan.Item("Web", 0); !it.Then.Has(words.ThenRefreshes) || !it.Asks(plan.GrantUnguarded) {
+		if it := again.Plan.Item("Web", 0); !it.Then.Has(words.ThenRefreshes) || !it.Asks(plan.ApprovalUnguarded) {
 			w.Errorf("the plan says %q, and needs %v", it.Then, it.Needs)
 		}
 		w.run(again, deploy.ExitDone)
@@ -140,7 +140,7 @@ func TestARollbackOfASwapSwapsAgain(t *testing.T) {
 	withGroup(t, swaps, func(w world) {
 		release := w.run(w.planImage(2, swaps), deploy.ExitDone)
 		back := w.planRollback(release)
-		if it := back.Plan.Item("Web", 0); !it.MayCreateAgain() || !it.MayUse(plan.GrantReplace) {
+		if it := back.Plan.Item("Web", 0); !it.MayCreateAgain() || !it.MayUse(plan.ApprovalReplace) {
 			w.Errorf("the plan says %s: %s", it.Action, it.Detail)
 		}
 		w.run(back, deploy.ExitDone)

@@ -53,7 +53,7 @@ func TestAWaitShowsTheRefreshThatFollowsIt(t *testing.T) {
 			if it.Action != action.Wait || !it.Then.Has(words.ThenRefreshes) || !it.Unguarded.Has(words.NoSignals) {
 				t.Errorf("the plan of a %s says %s: %s %s", p.Verb, it.Action, it.Then, it.Unguarded)
 			}
-			if asks := it.Asks(plan.GrantUnguarded); asks != (p.Verb == plan.VerbDeploy) {
+			if asks := it.Asks(plan.ApprovalUnguarded); asks != (p.Verb == plan.VerbDeploy) {
 				t.Errorf("the plan of a %s asks for consent: %t", p.Verb, asks)
 			}
 		}

@@ -106,7 +106,7 @@ func TestTheWeightsOfAFailedShiftAreRemoved(t *testing.T) {
 	for name, next := range map[string]func(w world, failed runner.Result){
 		"by a rollback": func(w world, failed runner.Result) {
 			back := w.planRollback(failed)
-			if it := w.wantThen(back); slices.Contains(it.Needs, plan.GrantOverwrite) {
+			if it := w.wantThen(back); slices.Contains(it.Needs, plan.ApprovalOverwrite) {
 				w.Error("the weights count as somebody else's")
 			}
 			w.run(back, deploy.ExitDone)
@@ -150,12 +150,12 @@ func TestAShiftThatFailedAtItsEndDoesNotCountAsPassed(t *testing.T) {
 		w.onStart(awssim.Fault{Kind: awssim.NeverReady})
 		failed := w.run(w.plan(w.release(2)), deploy.ExitError)
 		w.wantReason(failed, words.WorkFailed, "all traffic is on version 2")
-		if it := w.wantThen(w.plan(w.release(2))); !it.Unguarded.Has(words.NoShiftLeft) || !slices.Contains(it.Needs, plan.GrantUnguarded) {
+		if it := w.wantThen(w.plan(w.release(2))); !it.Unguarded.Has(words.NoShiftLeft) || !slices.Contains(it.Needs, plan.ApprovalUnguarded) {
 			w.Errorf("the plan needs %v, and goes without %v", it.Needs, it.Unguarded)
 		}
 
 		back := w.planRollback(failed)
-		if it := w.wantThen(back, words.RollbackAtOnce); !slices.Equal(it.Needs, []plan.Grant{plan.GrantChange}) {
+		if it := w.wantThen(back, words.RollbackAtOnce); !slices.Equal(it.Needs, []plan.Approval{plan.ApprovalChange}) {
 			w.Errorf("the rollback needs %v", it.Needs)
 		}
 		w.run(back, deploy.ExitDone)
@@ -414,7 +414,7 @@ func TestWhatCannotBeShiftedNeedsConsent(t *testing.T) {
 			with(t, "sam", func(w world) {
 				template := w.release(2, c.old, c.edited)
 				change := w.plan(template)
-				if it := w.wantThen(change); !it.Unguarded.Has(c.why) || !slices.Contains(it.Needs, plan.GrantUnguarded) {
+				if it := w.wantThen(change); !it.Unguarded.Has(c.why) || !slices.Contains(it.Needs, plan.ApprovalUnguarded) {
 					w.Fatalf("the plan needs %v, and goes without %v", it.Needs, it.Unguarded)
 				}
 				w.run(change, deploy.ExitDone)

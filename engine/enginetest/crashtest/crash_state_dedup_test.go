@@ -51,7 +51,7 @@ func (w *world) commits() (lines []string) {
 		steps, stepsErr := v.Steps(of, 0, 0)
 		runs, runsErr := v.Runs(of)
 		_, locked, lockErr := v.Lock(of)
-		ended := lists.Filter(runs, func(e record.Run) bool { return !e.Ended.IsZero() })
+		ended := lists.Filter(runs, func(run record.Run) bool { return !run.Ended.IsZero() })
 		lines = append(lines, fmt.Sprintln(of.Name, locked, len(tombstones), len(steps), len(runs), len(ended)))
 		for _, r := range records {
 			lines = append(lines, fmt.Sprintln(r.ID, r.Gen, r.Status, r.Rev))

@@ -15,9 +15,9 @@ func (w *world) lastDeploy() (id string) {
 	var last time.Time
 	w.reads(func(v record.View, of record.StackID) error {
 		list, err := v.Runs(of)
-		for _, e := range list {
-			if e.Verb == "deploy" && e.Began.After(last) {
-				id, last = e.ID, e.Began
+		for _, run := range list {
+			if run.Verb == "deploy" && run.Began.After(last) {
+				id, last = run.ID, run.Began
 			}
 		}
 		return err

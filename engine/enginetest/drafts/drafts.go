@@ -38,7 +38,7 @@ func New(items ...plan.Item) *pass.Draft {
 
 // Create returns the item of a new resource.
 func Create(id string, dependsOn ...string) plan.Item {
-	return plan.Item{ID: id, Gen: 1, Action: action.Create, Needs: []plan.Grant{plan.GrantChange}, DependsOn: dependsOn}
+	return plan.Item{ID: id, Gen: 1, Action: action.Create, Needs: []plan.Approval{plan.ApprovalChange}, DependsOn: dependsOn}
 }
 
 // Update returns the item of a resource that is edited in place.
@@ -56,7 +56,7 @@ func Delete(id string, users ...string) plan.Item {
 	it := Update(id, users...)
 	it.Removal = true
 	it.Action = action.Delete
-	it.Needs = []plan.Grant{plan.GrantDelete}
+	it.Needs = []plan.Approval{plan.ApprovalDelete}
 	it.Calls = []string{"Delete"}
 	it.Fields = nil
 	return it

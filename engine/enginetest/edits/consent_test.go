@@ -81,7 +81,7 @@ func (u *undoer) checkDataSurvives(inv command.Invocation) {
 			continue
 		}
 		schema, isKnown := providers.Lookup(versions(u.all, o.owner)[0].kind.typ)
-		if isKnown && (schema.HoldsAppData() || schema.EncryptsData) {
+		if isKnown && (schema.ContainsAppData() || schema.EncryptsData) {
 			fail("a pattern has deleted data", "%s", o.owner)
 		}
 	}

@@ -147,7 +147,7 @@ func (u *undoer) checkDeletedOnlySuperseded(before []object) {
 func (u *undoer) checkRestoredOrWaiting() {
 	rest := u.planOf(u.rollback)
 	waiting := lists.Where(rest.Items, prepare.IsChange)
-	if len(waiting) > 0 && (plan.Grants{}).MissingFlags(rest) == "" {
+	if len(waiting) > 0 && (plan.Approvals{}).MissingFlags(rest) == "" {
 		fail("the rollback has left work, but names no approval", "%s %s", waiting[0].Action, waiting[0].ID)
 	}
 	for _, line := range u.want.minus(u.picture()) {

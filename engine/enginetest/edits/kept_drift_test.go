@@ -223,7 +223,7 @@ func (w *world) undoDrift(t template) {
 	w.note("  with --undo-drift")
 	change := w.plan(p, t)
 	w.notePlan(change)
-	if result := w.apply(p, change, rig.Consent{Approvals: grantsFor(change).Approvals(change.Plan)}); result.Exit != deploy.ExitDone {
+	if result := w.apply(p, change, rig.Consent{Approvals: grantsFor(change).Items(change.Plan)}); result.Exit != deploy.ExitDone {
 		fail("--undo-drift failed", "%s", result.Summary)
 	}
 	time.Sleep(rest)
@@ -244,7 +244,7 @@ func (pl *player) checkOutsideChangeStays(planned *plan.Plan, t template) {
 	}
 	it := planned.Item(r.id, 0)
 	warnsOfLoss := func(f diff.Field) bool { return it.Undoes(f) || (f.MayBeKept() && !f.IsKept()) }
-	isAnnounced := slices.ContainsFunc(it.Fields, warnsOfLoss) || slices.Contains(it.Needs, plan.GrantOverwrite)
+	isAnnounced := slices.ContainsFunc(it.Fields, warnsOfLoss) || slices.Contains(it.Needs, plan.ApprovalOverwrite)
 	isEdited := r.settings[c.property] != c.setting
 	mayBeReplaced := it.Action == action.Replace || it.MayBeReplaced()
 	hasOwnReason := isEdited || mayBeReplaced || len(r.uses(0)) > 0 || r.kind.name == "Launch"

@@ -163,7 +163,7 @@ func (s *partialStory) deployEdits() {
 	case 0:
 		s.mustExit(s.endingHolds(s.approved(inv)), deploy.ExitDone)
 	case 1:
-		s.mustExit(s.endingHolds(s.approved(inv, plan.GrantReplace)), deploy.ExitDone, deploy.ExitBlocked)
+		s.mustExit(s.endingHolds(s.approved(inv, plan.ApprovalReplace)), deploy.ExitDone, deploy.ExitBlocked)
 	case 2:
 		inv.Only = []string{urgent}
 		s.mustExit(s.endingHolds(s.approvedInPart(inv)), deploy.ExitDone)
@@ -183,7 +183,7 @@ func (s *partialStory) approvedInPart(inv command.Invocation) []string {
 	defer p.end()
 	args := inv.Args()
 	for _, it := range must(must(p.Planner.Open(p.ctx, inv)).Steps[0].Change.Plan.Select(nil)).Items {
-		args = append(args, it.Approvals(nil)...)
+		args = append(args, it.FlagsBeyond(nil)...)
 	}
 	return args
 }
@@ -229,7 +229,7 @@ func (s *partialStory) rollBackTo(before map[string]string, run string, written 
 	s.checkSendsNothing(back)
 
 	for _, it := range lists.Where(s.planOf(back).Items, prepare.IsChange) {
-		if slices.Contains(it.Needs, plan.GrantOverwrite) {
+		if slices.Contains(it.Needs, plan.ApprovalOverwrite) {
 			fail("the rollback overwrites somebody's work", "%s", it.ID)
 		}
 	}

@@ -112,11 +112,11 @@ func (pl *player) play(s story) {
 		}
 		meddled := pl.meddle(step.mishap)
 		pl.onlyTakesLock = step.unrecovered
-		grants := pl.deploy(step.template, step.mishap, nil, meddled)
+		approvals := pl.deploy(step.template, step.mishap, nil, meddled)
 		pl.onlyTakesLock = false
 		if step.repeated || pl.lacksHandler() {
 			pl.note("step %d again", i+1)
-			pl.deploy(step.template, mishap{}, grants, nil)
+			pl.deploy(step.template, mishap{}, approvals, nil)
 		}
 		moved()
 		if step.rollback != nil && good != nil && len(pl.runs()) > earlierRuns {
@@ -142,7 +142,7 @@ func (pl *player) lacksHandler() bool {
 
 // deploy plans a template, or the destroy, and runs the plan once. It gives the approvals of an earlier command line, or else those
 // that the plan asks for, and returns them.
-func (pl *player) deploy(t template, m mishap, grants plan.Grants, meddled *meddledObject) plan.Grants {
+func (pl *player) deploy(t template, m mishap, approvals plan.Approvals, meddled *meddledObject) plan.Approvals {
 	pl.tried = append(pl.tried, t)
 	pl.all = append(pl.all, t)
 	p := pl.start()
@@ -155,20 +155,20 @@ func (pl *player) deploy(t template, m mishap, grants plan.Grants, meddled *medd
 		return nil
 	}
 	pl.checkPlan(change, t)
-	if grants == nil {
-		grants = grantsFor(change)
+	if approvals == nil {
+		approvals = grantsFor(change)
 	}
 	// The command line does this with --yes and --allow-replace.
-	grants.GiveAll(change.Plan, plan.GrantChange)
-	grants.FinishReplacements(change.Plan)
-	given, held := withhold(m, change, grants)
+	approvals.GiveAll(change.Plan, plan.ApprovalChange)
+	approvals.FinishReplacements(change.Plan)
+	given, held := withhold(m, change, approvals)
 
 	var before []object // Only the checks of a stopped run and of retained objects look at them.
 	if !m.harmless() || slices.ContainsFunc(pl.all, template.retains) {
 		before = pl.objects(p)
 	}
 	p.expect(m)
-	result := pl.apply(p, change, rig.Consent{Approvals: given.Approvals(change.Plan)})
+	result := pl.apply(p, change, rig.Consent{Approvals: given.Items(change.Plan)})
 	if m.kind == partlyRefused {
 		p.checkFailedSoon(result)
 	}
@@ -202,9 +202,9 @@ func (pl *player) deploy(t template, m mishap, grants plan.Grants, meddled *medd
 		if pl.rollsBack && result.RunID != "" { // a plan without changes makes no run
 			pl.rememberGood(t)
 		}
-	case m.harmless() && acceptFailures(result, grants):
+	case m.harmless() && acceptFailures(result, approvals):
 		pl.note("again, with --decide")
-		return pl.deploy(t, mishap{}, grants, meddled)
+		return pl.deploy(t, mishap{}, approvals, meddled)
 	case m.harmless():
 		fail("the plan's approvals did not deploy it", "%s", result.Summary)
 	default:
@@ -214,7 +214,7 @@ func (pl *player) deploy(t template, m mishap, grants plan.Grants, meddled *medd
 			return nil // Recovery has no template. What it made for an earlier one needs a new plan, with its own approvals (S63).
 		}
 	}
-	return grants
+	return approvals
 }
 
 // madeOutdated reports whether a recovery has retried a create from before a plan, whose template has changed or dropped that resource.
@@ -238,25 +238,25 @@ func (pl *player) wasEdited(t template, id string) bool {
 }
 
 // grantsFor returns what a plan asks for. Only a custom resource gets more, since no plan knows whether its handler will replace it.
-func grantsFor(change *prepare.Change) plan.Grants {
-	grants := plan.GrantsOf(rig.Approved(change).Approvals)
+func grantsFor(change *prepare.Change) plan.Approvals {
+	approvals := plan.ApprovalsOf(rig.Approved(change).Approvals)
 	for _, item := range change.Plan.Items {
 		if item.Type == kindNamed("Custom").typ && item.Action == action.Update {
-			grants.Give(item.ID, plan.GrantReplace, plan.GrantDataLoss)
+			approvals.Give(item.ID, plan.ApprovalReplace, plan.ApprovalDataLoss)
 		}
 	}
-	return grants
+	return approvals
 }
 
 // withhold returns the grants without those for one replacement, if that is the mishap, and the resource that is held back so.
-func withhold(m mishap, change *prepare.Change, grants plan.Grants) (given plan.Grants, held string) {
-	replacements := plan.Grants{}.Lacking(change.Plan, plan.GrantReplace)
+func withhold(m mishap, change *prepare.Change, approvals plan.Approvals) (given plan.Approvals, held string) {
+	replacements := plan.Approvals{}.Lacking(change.Plan, plan.ApprovalReplace)
 	if m.kind != withheld || len(replacements) == 0 {
-		return grants, ""
+		return approvals, ""
 	}
 	held = replacements[m.after%len(replacements)].ID
-	given = maps.Clone(grants)
-	given[held] = []plan.Grant{plan.GrantChange}
+	given = maps.Clone(approvals)
+	given[held] = []plan.Approval{plan.ApprovalChange}
 	return given, held
 }
 

@@ -60,10 +60,10 @@ func (w *world) checkRequestsSucceeded(records []record.Record) {
 
 // acceptFailures adds --decide for each resource that a run has blocked for want of a retry. It reports whether that
 // added anything.
-func acceptFailures(result runner.Result, grants plan.Grants) (added bool) {
+func acceptFailures(result runner.Result, approvals plan.Approvals) (added bool) {
 	for _, item := range result.Items {
-		if testtool.Says(item.Reason, words.NotRetried.With()) && !grants.Has(item.ID, plan.GrantReclaim) {
-			grants.Give(item.ID, plan.GrantReclaim)
+		if testtool.Says(item.Reason, words.NotRetried.With()) && !approvals.Has(item.ID, plan.ApprovalReclaim) {
+			approvals.Give(item.ID, plan.ApprovalReclaim)
 			added = true
 		}
 	}

@@ -94,7 +94,7 @@ func (pl *player) rollBack(run string, good *goodDeploy, m mishap) {
 	pl.checkRollbackPlan(change.Plan, good, before, must(p.Records(p.ctx, pl.stack)).Records)
 
 	p.expect(m)
-	result := pl.apply(p, change, rig.Consent{Approvals: grantsFor(change).Approvals(change.Plan)})
+	result := pl.apply(p, change, rig.Consent{Approvals: grantsFor(change).Items(change.Plan)})
 	p.end()
 	time.Sleep(rest)
 	pl.checkOnlyWentBack(good, before)
@@ -140,7 +140,7 @@ func (pl *player) checkRollbackPlan(p *plan.Plan, good *goodDeploy, now []object
 		return hadHotfix && it.Why.Has(words.RollbackLosesManualFix)
 	}
 	overwrites := p.Any(func(it *plan.Item) bool {
-		return slices.Contains(it.Needs, plan.GrantOverwrite) && !mayBeRewritten(it) && !losesHotfix(it)
+		return slices.Contains(it.Needs, plan.ApprovalOverwrite) && !mayBeRewritten(it) && !losesHotfix(it)
 	})
 	if overwrites && len(pl.hotfixed) == 0 {
 		fail("a rollback takes a deployed value for a stranger's", "nobody has changed anything")

@@ -69,14 +69,14 @@ func mayPublish(it *plan.Item, t template) bool { return it.Marks.Publishes && !
 
 // checkRevertIsRoutine checks that --allow-revisions covers the delete of a provisional publication, if the template has another in its place.
 func (pl *player) checkRevertIsRoutine(it *plan.Item, t template) {
-	deletes := it.Action == action.Delete && slices.Contains(it.Needs, plan.GrantDelete)
+	deletes := it.Action == action.Delete && slices.Contains(it.Needs, plan.ApprovalDelete)
 	if !deletes || !pl.isProvisional(it) {
 		return
 	}
 	removed := versions(pl.all, it.ID)[0]
 	successor := t.numbered(removed.number)
 	isSuperseded := successor != nil && !slices.ContainsFunc(successor.uses(immutable), func(id string) bool { return pl.mayNeedNewObject(t, id) })
-	if isSuperseded && (!it.Superseded || slices.Contains(it.Needs, plan.GrantDataLoss)) {
+	if isSuperseded && (!it.Superseded || slices.Contains(it.Needs, plan.ApprovalDataLoss)) {
 		fail("the delete of a provisional publication is not routine", "%s needs %v", it.ID, it.Needs)
 	}
 }

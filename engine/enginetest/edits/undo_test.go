@@ -249,13 +249,13 @@ func (u *undoer) planOf(inv command.Invocation) *plan.Plan {
 }
 
 // approved returns a command's arguments with the approvals that its plan lists, apart from the withheld ones.
-func (u *undoer) approved(inv command.Invocation, withheld ...plan.Grant) []string {
+func (u *undoer) approved(inv command.Invocation, withheld ...plan.Approval) []string {
 	args := inv.Args()
 	for _, it := range u.planOf(inv).Items {
 		if it.Type == kindNamed("Custom").typ && it.Action == action.Update { // Its handler may replace it.
-			it.Need(plan.GrantReplace)
+			it.Need(plan.ApprovalReplace)
 		}
-		args = append(args, it.Approvals(withheld)...)
+		args = append(args, it.FlagsBeyond(withheld)...)
 	}
 	return args
 }
@@ -283,14 +283,14 @@ func (u *undoer) picture() lines {
 
 // rollBackInStages rolls back without --allow-data-loss, and then with all approvals.
 func (u *undoer) rollBackInStages() {
-	withoutData := u.approved(u.rollback, plan.GrantDataLoss)
-	u.checkCreatesOnly(withoutData, "without --allow-data-loss", func(s *model.Schema) bool { return !s.HoldsAppData() })
+	withoutData := u.approved(u.rollback, plan.ApprovalDataLoss)
+	u.checkCreatesOnly(withoutData, "without --allow-data-loss", func(s *model.Schema) bool { return !s.ContainsAppData() })
 	u.checkUndone(u.run(u.approved(u.rollback)...))
 }
 
 // rollBackBeforeDeleting lets everything come back but approves no delete, and then rolls back with all approvals.
 func (u *undoer) rollBackBeforeDeleting() {
-	u.rollBackInPart(u.approved(u.rollback, plan.GrantDelete, plan.GrantReplace, plan.GrantDeleteFirst))
+	u.rollBackInPart(u.approved(u.rollback, plan.ApprovalDelete, plan.ApprovalReplace, plan.ApprovalDeleteFirst))
 	u.checkUndone(u.run(u.approved(u.rollback)...))
 }
 

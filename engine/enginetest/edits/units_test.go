@@ -171,7 +171,7 @@ func (s *unitStory) release() {
 		inv.Only = []string{s.anyOf(editedBy[urgent]...)}
 		send = s.command(s.completed(inv))
 	case s.oneIn(3):
-		send = s.command(s.approved(inv, plan.GrantReplace))
+		send = s.command(s.approved(inv, plan.ApprovalReplace))
 	}
 	exit, struck := s.judge(s.drawMishap(), send)
 	if struck && !s.oneIn(4) {
@@ -197,7 +197,7 @@ func (s *unitStory) completed(inv command.Invocation) []string {
 	part := must(s.planOf(inv).Select(nil))
 	args := inv.Args()
 	if len(part.Unnamed()) == 0 {
-		return append(args, slices.Concat(lists.Map(part.Items, func(it plan.Item) []string { return it.Approvals(nil) })...)...)
+		return append(args, slices.Concat(lists.Map(part.Items, func(it plan.Item) []string { return it.FlagsBeyond(nil) })...)...)
 	}
 	earlierCalls := len(s.cloud.Log())
 	exit := s.run(args...)

@@ -91,7 +91,7 @@ var mutants = []mutant{
 	{"S61: half of a move runs", "group", skip, "-kinds Stage|Integration -mishaps approved"},
 	{"S62: an export is not withdrawn before its resource is deleted", "withdraw", always, "-kinds Logs|Key|Alarm -mishaps killed"},
 	{"S63: the approval of a replacement does not finish it in a later run", "finish-replacement", skip, "-kinds Vpc|Logs -mishaps denied"},
-	{"S63: an approval that the plan did not list is dropped", "pass-approvals", after("out[len(out)-1].Grants = it.Needs"), "-kinds Custom"},
+	{"S63: an approval that the plan did not list is dropped", "pass-approvals", after("out[len(out)-1].Approvals = it.Needs"), "-kinds Custom"},
 	{"S84: a hotfix does not make the code differ", "witness", never, "-releases 1 -kinds Function|Container|Machine"},
 	{"S84: our own write does not renew the witness", "renew-witness", before("renewsWitness = false"), "-releases 1 -kinds Function|Container"},
 	{"S85: new code is recorded without a call", "sync",

@@ -70,17 +70,17 @@ func (x *run) apply(p *process, made *plan.Plan) {
 	}
 	for _, it := range made.Items {
 		if it.CanRun() {
-			grants := it.Needs
+			approvals := it.Needs
 			if len(it.MaybeReplace) > 0 {
-				grants = append(slices.Clone(grants), plan.GrantReplace, plan.GrantDeleteFirst)
+				approvals = append(slices.Clone(approvals), plan.ApprovalReplace, plan.ApprovalDeleteFirst)
 			}
 			if x.accepts[it.ID] && it.MayAcceptFailure() {
-				grants = append(slices.Clone(grants), plan.GrantReclaim)
+				approvals = append(slices.Clone(approvals), plan.ApprovalReclaim)
 			}
-			r.Approvals = append(r.Approvals, plan.Approval{ID: it.ID, Gen: it.Gen, Grants: grants})
+			r.Approvals = append(r.Approvals, plan.ApprovedItem{ID: it.ID, Gen: it.Gen, Approvals: approvals})
 			o := x.cloud.at(it.Type, it.Key)
-			copied := o != nil && slices.Contains(grants, plan.GrantReclaim) && o.last().tags[resource.TagResource] == it.ID
-			if copied || o != nil && slices.Contains(grants, plan.GrantPresumed) {
+			copied := o != nil && slices.Contains(approvals, plan.ApprovalReclaim) && o.last().tags[resource.TagResource] == it.ID
+			if copied || o != nil && slices.Contains(approvals, plan.ApprovalPresumed) {
 				o.adopted = o.stranger // the user approved it knowing the weak evidence
 			}
 		}

@@ -168,9 +168,9 @@ func (s processStore) held(h record.Lock, where string, f func() (record.Lock, e
 	return out, err
 }
 
-func (s processStore) Release(ctx context.Context, f record.Fence, e record.Run) error {
+func (s processStore) Release(ctx context.Context, f record.Fence, run record.Run) error {
 	return s.p.step("the commit that releases its lock", func() error {
-		err := s.Store.Release(ctx, f, e)
+		err := s.Store.Release(ctx, f, run)
 		if err == nil {
 			s.p.x.holder = ""
 		}

@@ -370,7 +370,7 @@ func (b provider) losesUnasked(c resource.Change, param string) bool {
 		return l.Param == param && l.When(c.Observed.Params[param], c.Desired[param])
 	}
 	asks := func(it plan.Item) bool {
-		return it.Type == b.schema.Type && slices.Contains(it.Needs, plan.GrantDataLoss)
+		return it.Type == b.schema.Type && slices.Contains(it.Needs, plan.ApprovalDataLoss)
 	}
 	return slices.ContainsFunc(b.schema.Losses, loses) && (b.p.plan == nil || !slices.ContainsFunc(b.p.plan.Items, asks))
 }

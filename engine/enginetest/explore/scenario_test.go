@@ -345,11 +345,11 @@ func (x *run) stop(seen func(string) bool, at string) bool {
 func lastRunID(x *run) (id string, err error) {
 	err = x.store.Read(context.Background(), func(v record.View) error {
 		list, err := v.Runs(stackID)
-		for _, e := range list {
-			if e.Exit != deploy.ExitDone {
+		for _, run := range list {
+			if run.Exit != deploy.ExitDone {
 				return broken(x)
 			}
-			id = e.ID
+			id = run.ID
 		}
 		return err
 	})

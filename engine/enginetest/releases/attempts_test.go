@@ -30,7 +30,7 @@ func TestTheListOfAReleaseHidesASecretThatAnEarlierAttemptStored(t *testing.T) {
 			if l.Attempt != attempt || !isFlowDone {
 				p.Errorf("attempt %d is listed as attempt %d, with the steps %+v", attempt, l.Attempt, steps)
 			}
-			if hasSecret(l.Layers, steps) {
+			if hasSecret(l.Levels, steps) {
 				p.Errorf("the list of attempt %d has the secret", attempt)
 			}
 		}

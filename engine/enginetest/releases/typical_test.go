@@ -80,7 +80,7 @@ func TestEditsThatNeededNoApprovalStillNeedNone(t *testing.T) {
 			if item.ID == "Attachment" || item.ID == "Web" {
 				want = action.Update
 			}
-			if item.Action != want || item.Approvals(nil) != nil {
+			if item.Action != want || item.FlagsBeyond(nil) != nil {
 				p.Errorf("the plan says %s %s, and needs %v: %s", item.Action, item.ID, item.Needs, item.Detail)
 			}
 		}

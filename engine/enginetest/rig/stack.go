@@ -75,18 +75,18 @@ func only(r *prepare.PlanSet, err error) (*prepare.Change, error) {
 
 // Consent says which part of a change may run, and how.
 type Consent struct {
-	Approvals           []plan.Approval
+	Approvals           []plan.ApprovedItem
 	Only, AllowDataLoss []string
 	command.Run
 }
 
 // Approved gives each approval that a plan asks for, and no other.
 func Approved(c *prepare.Change) Consent {
-	grants := plan.Grants{}
+	approvals := plan.Approvals{}
 	for _, item := range c.Plan.Items {
-		grants.Give(item.ID, item.Needs...)
+		approvals.Give(item.ID, item.Needs...)
 	}
-	return Consent{Approvals: grants.Approvals(c.Plan)}
+	return Consent{Approvals: approvals.Items(c.Plan)}
 }
 
 // Apply runs the approved part of a change. The result is that of a blocked run if no part is.
@@ -96,7 +96,7 @@ func Apply(ctx context.Context, a *app.App, c *prepare.Change, consent Consent, 
 	if err != nil {
 		return result, err
 	}
-	p.Given = plan.GrantsOf(consent.Approvals)
+	p.Given = plan.ApprovalsOf(consent.Approvals)
 	p.Parts[0].AllowDataLoss = consent.AllowDataLoss
 	run := &runner.StackRun{Err: context.Canceled}
 	_, err = a.Runner.Run(ctx, p, runner.Hooks{

@@ -144,9 +144,9 @@ func TestAnAutomaticRollbackDeletesNoReplacementThatThePlanDidNotList(t *testing
 		w.deploy(fmt.Sprintf(alarm, 1))
 		w.Cloud.AddFault(awssim.Fault{Operation: "UpdateResource", Kind: awssim.HandlerFails, Code: "NotUpdatable", Times: -1})
 		change := w.plan(fmt.Sprintf(alarm, 2) + failsAfter("Alarm"))
-		grants := plan.GrantsOf(rig.Approved(change).Approvals)
-		grants.Give("Alarm", plan.GrantReplace)
-		r := rig.Consent{Approvals: grants.Approvals(change.Plan), Run: command.Run{OnFailure: command.Rollback}}
+		approvals := plan.ApprovalsOf(rig.Approved(change).Approvals)
+		approvals.Give("Alarm", plan.ApprovalReplace)
+		r := rig.Consent{Approvals: approvals.Items(change.Plan), Run: command.Run{OnFailure: command.Rollback}}
 		w.wantRecords(w.Apply(change, r, deploy.ExitBlocked).RunID, "Alarm", "Alarm")
 	})
 }

@@ -127,7 +127,7 @@ func TestAnUpdateThatTurnsIntoAReplacementMeetsItsGuard(t *testing.T) {
 		change := w.plan(secret(2))
 		w.Cloud.AddFault(awssim.Fault{Operation: "UpdateResource", Kind: awssim.HandlerFails, Code: "NotUpdatable"})
 		consent := rig.Approved(change)
-		consent.Approvals[0].Grants = append(consent.Approvals[0].Grants, "replace", "delete-first", "data-loss", "unguarded")
+		consent.Approvals[0].Approvals = append(consent.Approvals[0].Approvals, "replace", "delete-first", "data-loss", "unguarded")
 		result := w.Apply(change, consent, deploy.ExitBlocked)
 		forbidden := func(it deploy.ItemResult) bool {
 			return it.Result == event.Blocked && testtool.Says(it.Reason, words.Forbidden.With("never.replace", "Key"))

@@ -50,7 +50,7 @@ func TestTheNextRollbackRestoresWhatItsTargetCouldNot(t *testing.T) {
 		edited := withLevel + "\n  News: {Type: AWS::SNS::Topic, Properties: {DisplayName: bad}}"
 		back := w.planRollback(w.deploy(edited, "Level=bad"))
 		options := rig.Approved(back)
-		options.Approvals = slices.DeleteFunc(options.Approvals, func(a plan.Approval) bool { return a.ID == "Setting" })
+		options.Approvals = slices.DeleteFunc(options.Approvals, func(a plan.ApprovedItem) bool { return a.ID == "Setting" })
 		w.Apply(back, options, deploy.ExitBlocked)
 		w.wantLevel("bad")
 
@@ -103,7 +103,7 @@ func TestANewFunctionIsRolledBackAndReleasedAgain(t *testing.T) {
 	const before = "Resources:" + newTopic
 	inRollbackWorld(t, func(w rollbackWorld) {
 		asksForDecision := func(template string, why words.Code) bool {
-			return slices.Contains(w.wantItem(w.plan(template), "ExportLogs", action.Reclaim, why).Needs, plan.GrantReclaim)
+			return slices.Contains(w.wantItem(w.plan(template), "ExportLogs", action.Reclaim, why).Needs, plan.ApprovalReclaim)
 		}
 		w.deploy(before)
 		w.rollBack(w.deploy(before + newFunction))

@@ -17,7 +17,7 @@ import (
 func (w rollbackWorld) applyWithout(change *prepare.Change, id string) string {
 	w.Helper()
 	options := rig.Approved(change)
-	options.Approvals = slices.DeleteFunc(options.Approvals, func(a plan.Approval) bool { return a.ID == id })
+	options.Approvals = slices.DeleteFunc(options.Approvals, func(a plan.ApprovedItem) bool { return a.ID == id })
 	return w.Apply(change, options, deploy.ExitBlocked).RunID
 }
 

@@ -62,9 +62,9 @@ func TestAValueThatSomebodyHasSetGoesBackOnlyByName(t *testing.T) { // S24
 
 		back := w.planRollback(run)
 		w.wantItem(back, "Queue", action.Update, words.RollbackThirdValue)
-		yes := plan.Grants{}
-		yes.GiveAll(back.Plan, plan.GrantChange)
-		w.Apply(back, rig.Consent{Approvals: yes.Approvals(back.Plan)}, deploy.ExitBlocked)
+		yes := plan.Approvals{}
+		yes.GiveAll(back.Plan, plan.ApprovalChange)
+		w.Apply(back, rig.Consent{Approvals: yes.Items(back.Plan)}, deploy.ExitBlocked)
 		w.wantQueue(7, 10)
 
 		w.rollBack(run)
@@ -100,7 +100,7 @@ func TestAnUpdateWithoutAnAnswerGoesBack(t *testing.T) { // S31
 		w.wantQueue(2, 10)
 
 		back := w.planRollback(run)
-		if it := w.wantItem(back, "Queue", action.Update); slices.Contains(it.Needs, plan.GrantOverwrite) {
+		if it := w.wantItem(back, "Queue", action.Update); slices.Contains(it.Needs, plan.ApprovalOverwrite) {
 			w.Errorf("our own value is taken for a stranger's: %s", it.Detail)
 		}
 		w.apply(back, deploy.ExitDone)
@@ -116,7 +116,7 @@ func TestGoingBackToAShorterRetentionLosesData(t *testing.T) { // S25
 		r := rig.Approved(change)
 		r.OnFailure = command.Rollback
 		run := w.Apply(change, r, deploy.ExitBlocked).RunID
-		if it := w.wantItem(w.planRollback(run), "Logs", action.Update); !slices.Contains(it.Needs, plan.GrantDataLoss) {
+		if it := w.wantItem(w.planRollback(run), "Logs", action.Update); !slices.Contains(it.Needs, plan.ApprovalDataLoss) {
 			w.Errorf("it needs only %v", it.Needs)
 		}
 	})
@@ -146,9 +146,9 @@ func TestADeployReturnsToAVersionThatWasRolledBackAndKept(t *testing.T) { // S23
 	inRollbackWorld(t, func(w rollbackWorld) {
 		w.deploy(replaced("a"))
 		back := w.planRollback(w.fail(replaced("b") + failsAfter("Url")))
-		yes := plan.Grants{}
-		yes.GiveAll(back.Plan, plan.GrantChange)
-		w.Apply(back, rig.Consent{Approvals: yes.Approvals(back.Plan)}, deploy.ExitBlocked)
+		yes := plan.Approvals{}
+		yes.GiveAll(back.Plan, plan.ApprovalChange)
+		w.Apply(back, rig.Consent{Approvals: yes.Items(back.Plan)}, deploy.ExitBlocked)
 
 		again := w.plan(replaced("b"))
 		w.wantItem(again, "Queue", action.Replace, words.ReturnsToOld)
@@ -269,9 +269,9 @@ func TestACustomResourceGoesBackToItsOldObjectOrGetsItsOldProperties(t *testing.
 						"\n  Reader: {Type: AWS::SSM::Parameter, Properties: {Type: String, Value: !Ref Thing}}"
 				}
 				mayReplace := func(change *prepare.Change) rig.Consent {
-					grants := plan.GrantsOf(rig.Approved(change).Approvals)
-					grants.Give("Thing", plan.GrantReplace, plan.GrantDataLoss)
-					return rig.Consent{Approvals: grants.Approvals(change.Plan)}
+					approvals := plan.ApprovalsOf(rig.Approved(change).Approvals)
+					approvals.Give("Thing", plan.ApprovalReplace, plan.ApprovalDataLoss)
+					return rig.Consent{Approvals: approvals.Items(change.Plan)}
 				}
 				w.deploy(custom("a"))
 				change := w.plan(custom("b") + failsAfter("Reader"))

@@ -132,7 +132,7 @@ func (w world) deployExcept(exit int, template string, ids ...string) {
 	change, err := rig.Plan(w.Context(), w.App, rig.Request{Target: w.WriteFile("web.yaml", template), Moves: []string{plan.MoveNone}})
 	w.Must(err)
 	consent := rig.Approved(change)
-	consent.Approvals = slices.DeleteFunc(consent.Approvals, func(a plan.Approval) bool { return slices.Contains(ids, a.ID) })
+	consent.Approvals = slices.DeleteFunc(consent.Approvals, func(a plan.ApprovedItem) bool { return slices.Contains(ids, a.ID) })
 	w.Apply(change, consent, exit)
 }
 

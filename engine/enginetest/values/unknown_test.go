@@ -105,7 +105,7 @@ func TestAReferenceToANewObjectIsPlannedAsAReplacement(t *testing.T) {
 				s.deploy(fmt.Sprintf(firewall, "Firewall", "one"))
 				change := s.plan(edited)
 				s.wantAction(change, "Https", action.Replace)
-				if it := s.wantAction(change, "Audit", action.Replace); !slices.Contains(it.Needs, plan.GrantDataLoss) {
+				if it := s.wantAction(change, "Audit", action.Replace); !slices.Contains(it.Needs, plan.ApprovalDataLoss) {
 					s.Errorf("the replacement at the end of the chain needs only %v", it.Needs)
 				}
 				s.apply(change)
@@ -142,7 +142,7 @@ func TestAForeseenReplacementNeedsItsApproval(t *testing.T) {
 		s.deploy(fmt.Sprintf(task, "one", "arn:aws:iam::123456789012:role/worker"))
 		change := s.plan(fmt.Sprintf(task, "two", "!GetAtt Role.Arn") + role)
 		request := rig.Approved(change)
-		request.Approvals = slices.DeleteFunc(request.Approvals, func(a plan.Approval) bool { return a.ID == "Task" })
+		request.Approvals = slices.DeleteFunc(request.Approvals, func(a plan.ApprovedItem) bool { return a.ID == "Task" })
 		result, err := rig.Apply(s.Context(), s.app, change, request, prepare.Control{})
 		s.must(err)
 		s.wantResult(result, "Task", event.Blocked)

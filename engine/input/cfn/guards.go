@@ -88,7 +88,7 @@ func (p *Policy) denies(id, typ string) (keys []record.GuardKey) {
 		var allowed, denied bool
 		for _, s := range p.Statement {
 			covers := fits(s.Action, s.NotAction, action) && fits(s.Resource, s.NotResource, "LogicalResourceId/"+id)
-			holds, understood := s.holdsFor(typ)
+			holds, understood := s.appliesTo(typ)
 			if strings.EqualFold(s.Effect, "Allow") {
 				allowed = allowed || (covers && holds && understood)
 			} else {
@@ -102,8 +102,8 @@ func (p *Policy) denies(id, typ string) (keys []record.GuardKey) {
 	return keys
 }
 
-// holdsFor evaluates the conditions that it understands. The others count for a Deny and against an Allow, which is the stricter side.
-func (s *statement) holdsFor(typ string) (holds, understood bool) {
+// appliesTo evaluates the conditions that it understands. The others count for a Deny and against an Allow, which is the stricter side.
+func (s *statement) appliesTo(typ string) (holds, understood bool) {
 	holds, understood = true, true
 	for operator, tests := range s.Condition {
 		for key, types := range tests {

@@ -158,12 +158,12 @@ func (n *node) isCDKMarker() bool {
 // eachVariable visits the environment variables that a property holds, either as a map or as pairs of Name and Value.
 // A map named Environment holds variables only in a container. In a CodeBuild project, for example, it has properties.
 func (n *node) eachVariable(visit func(name string, v *node)) {
-	holdsVariables := n.key == "Variables" || strings.HasSuffix(n.key, "EnvironmentVariables")
-	if !holdsVariables && n.key != "Environment" && n.key != "Env" {
+	containsVariables := n.key == "Variables" || strings.HasSuffix(n.key, "EnvironmentVariables")
+	if !containsVariables && n.key != "Environment" && n.key != "Env" {
 		return
 	}
 	isInContainer := n.up.get("Image") != nil
-	if n.op == opObject && (holdsVariables || isInContainer) {
+	if n.op == opObject && (containsVariables || isInContainer) {
 		for _, member := range n.items {
 			visit(member.key, member)
 		}

@@ -17,16 +17,16 @@ type CFNExport struct {
 	ThenSecrets []string `json:"thenSecrets,omitempty"`
 }
 
-func (e *Run) bringsRecords() bool {
-	writesRecords := e.Verb == VerbDeploy || e.Verb == VerbImport || e.Verb == VerbRebuild
-	return writesRecords && !e.Refused
+func (run *Run) bringsRecords() bool {
+	writesRecords := run.Verb == VerbDeploy || run.Verb == VerbImport || run.Verb == VerbRebuild
+	return writesRecords && !run.Refused
 }
 
 // HandsOver reports whether the run completed an export to CloudFormation.
-func (e *Run) HandsOver() bool { return e.completed(VerbExport) }
+func (run *Run) HandsOver() bool { return run.completed(VerbExport) }
 
 // DeploysAll reports whether a run has finished a deploy of every resource.
-func (e *Run) DeploysAll() bool { return e.completed(VerbDeploy) }
+func (run *Run) DeploysAll() bool { return run.completed(VerbDeploy) }
 
 // EndsStack reports whether the run destroyed or exported the whole stack, so that earlier runs no longer apply.
-func (e *Run) EndsStack() bool { return e.completed(VerbDestroy) || e.HandsOver() }
+func (run *Run) EndsStack() bool { return run.completed(VerbDestroy) || run.HandsOver() }

@@ -47,22 +47,22 @@ func (c Custody) runOf(h Holder) *Run {
 	return c.run
 }
 
-func (c Custody) after(e *Run) Custody {
-	isOfExport := e.Basis.CFNExport != nil && !e.Refused
+func (c Custody) after(run *Run) Custody {
+	isOfExport := run.Basis.CFNExport != nil && !run.Refused
 	switch {
-	case e.Refused && c.IsLeftToCloudFormation(): // A refused run has recorded nothing, even if it is an import.
+	case run.Refused && c.IsLeftToCloudFormation(): // A refused run has recorded nothing, even if it is an import.
 		return c
 	case c.Holder == Exporting && !isOfExport: // Only finishing or cancelling the export decides who has each resource.
 		return c
-	case e.BeginsTrial():
-		return Custody{OnTrial, e}
-	case e.HandsOver():
+	case run.BeginsTrial():
+		return Custody{OnTrial, run}
+	case run.HandsOver():
 		return Custody{Holder: HandedOver}
-	case isOfExport && !e.completed(e.Verb):
-		return Custody{Exporting, e}
-	case c.IsOnTrial() && e.completed(VerbDestroy):
+	case isOfExport && !run.completed(run.Verb):
+		return Custody{Exporting, run}
+	case c.IsOnTrial() && run.completed(VerbDestroy):
 		return Custody{Holder: TrialEnded}
-	case c.IsOnTrial() && e.completed(VerbLetGo), c.Holder == Exporting, c.IsLeftToCloudFormation() && e.bringsRecords():
+	case c.IsOnTrial() && run.completed(VerbLetGo), c.Holder == Exporting, c.IsLeftToCloudFormation() && run.bringsRecords():
 		return Custody{Holder: Ours}
 	}
 	return c

@@ -31,14 +31,14 @@ func TestWhoHasAStack(t *testing.T) {
 		var runs []Run
 		for run := range strings.FieldsSeq(history) {
 			verb, trouble, _ := strings.Cut(run, ":")
-			e := Run{Verb: verb, Ended: time.Unix(1, 0), Refused: trouble == "refused"}
+			run := Run{Verb: verb, Ended: time.Unix(1, 0), Refused: trouble == "refused"}
 			if trouble != "" {
-				e.Exit = 1
+				run.Exit = 1
 			}
 			if verb == VerbExport || verb == VerbCancel {
-				e.Basis.CFNExport = &CFNExport{}
+				run.Basis.CFNExport = &CFNExport{}
 			}
-			runs = append(runs, e)
+			runs = append(runs, run)
 		}
 		got := CustodyOf(runs)
 		if got.Holder != want || (got.Trial() != nil) != (want == OnTrial) || (got.Export() != nil) != (want == Exporting) {

@@ -30,13 +30,13 @@ type ImportedObject struct {
 // Imported returns the CloudFormation stacks of the last import, parents first. It returns nil if that import failed or
 // records may have been dropped since, because CloudFormation must not release a resource that has no record.
 func Imported(runs []Run) []ImportedStack {
-	for _, e := range slices.Backward(runs) {
-		if e.completed(VerbImport) {
-			return e.Basis.Imported
+	for _, run := range slices.Backward(runs) {
+		if run.completed(VerbImport) {
+			return run.Basis.Imported
 		}
-		destroyed := e.Verb == VerbDestroy && !e.Refused
-		mayHaveDropped := e.Verb == VerbForget || destroyed || e.HandsOver()
-		if e.BeginsTrial() || mayHaveDropped {
+		destroyed := run.Verb == VerbDestroy && !run.Refused
+		mayHaveDropped := run.Verb == VerbForget || destroyed || run.HandsOver()
+		if run.BeginsTrial() || mayHaveDropped {
 			break
 		}
 	}
@@ -45,12 +45,12 @@ func Imported(runs []Run) []ImportedStack {
 
 // TrialOutputs returns the CloudFormation stack's outputs at the time of the import, or nil once the trial has ended.
 func TrialOutputs(runs []Run) []Output {
-	for _, e := range slices.Backward(runs) {
-		if e.EndsImport() {
+	for _, run := range slices.Backward(runs) {
+		if run.EndsImport() {
 			break
 		}
-		if e.BeginsTrial() && e.Outputs != nil {
-			return e.Outputs
+		if run.BeginsTrial() && run.Outputs != nil {
+			return run.Outputs
 		}
 	}
 	return nil
@@ -84,12 +84,12 @@ func stackMayBeGone(v View, id StackID) (bool, error) {
 		return false, err
 	}
 	var attempts []string
-	for _, e := range runs {
+	for _, run := range runs {
 		switch {
-		case e.Verb == VerbImport, e.EndsImport():
+		case run.Verb == VerbImport, run.EndsImport():
 			attempts = nil
-		case e.Verb == VerbLetGo:
-			attempts = append(attempts, e.ID)
+		case run.Verb == VerbLetGo:
+			attempts = append(attempts, run.ID)
 		}
 	}
 	if len(attempts) == 0 {
@@ -104,11 +104,11 @@ func stackMayBeGone(v View, id StackID) (bool, error) {
 // LastTrialWithDeploy finds the newest ended trial that included a deploy, and returns the trial's first run and last
 // deploy. Both are nil if there is no such trial, or if the stack was exported or destroyed since.
 func LastTrialWithDeploy(runs []Run) (began, deployed *Run) {
-	for i, e := range slices.Backward(runs) {
-		if !e.EndsStack() {
+	for i, run := range slices.Backward(runs) {
+		if !run.EndsStack() {
 			continue
 		}
-		if !e.givesUpTrial(runs[:i]) {
+		if !run.givesUpTrial(runs[:i]) {
 			break
 		}
 		if last := LastWithParameters(runs[:i]); last != nil && !last.BeginsTrial() {
@@ -120,12 +120,12 @@ func LastTrialWithDeploy(runs []Run) (began, deployed *Run) {
 
 // ImportedSince reports whether an import finished after a time, and only Reclaim has managed the stack since.
 func ImportedSince(runs []Run, at time.Time) bool {
-	for _, e := range slices.Backward(runs) {
-		if e.HandsOver() || e.BeginsTrial() {
+	for _, run := range slices.Backward(runs) {
+		if run.HandsOver() || run.BeginsTrial() {
 			return false
 		}
-		if e.completed(VerbLetGo) {
-			return e.Ended.After(at)
+		if run.completed(VerbLetGo) {
+			return run.Ended.After(at)
 		}
 	}
 	return false
@@ -134,17 +134,17 @@ func ImportedSince(runs []Run, at time.Time) bool {
 // LeftSince reports whether an export or an ended trial left the stack to CloudFormation after a time, even if the stack
 // was imported again later.
 func LeftSince(runs []Run, at time.Time) bool {
-	for i, e := range runs {
-		leaves := e.HandsOver() || e.givesUpTrial(runs[:i])
-		if leaves && e.Ended.After(at) {
+	for i, run := range runs {
+		leaves := run.HandsOver() || run.givesUpTrial(runs[:i])
+		if leaves && run.Ended.After(at) {
 			return true
 		}
 	}
 	return false
 }
 
-func (e *Run) givesUpTrial(earlier []Run) bool {
-	return e.completed(VerbDestroy) && CustodyOf(earlier).IsOnTrial()
+func (run *Run) givesUpTrial(earlier []Run) bool {
+	return run.completed(VerbDestroy) && CustodyOf(earlier).IsOnTrial()
 }
 
 // EndsTrial reports whether a run was a destroy of a stack on trial, which retains everything whatever its policy says.
@@ -165,23 +165,23 @@ func TrialDestroys(runs []Run) (ids []string) {
 
 // BeginsTrial reports whether the run records objects that a CloudFormation stack also manages. An import does that, and
 // so does a rebuild that finds such objects.
-func (e *Run) BeginsTrial() bool {
-	return e.Verb == VerbImport || (e.Verb == VerbRebuild && len(e.Basis.Imported) > 0)
+func (run *Run) BeginsTrial() bool {
+	return run.Verb == VerbImport || (run.Verb == VerbRebuild && len(run.Basis.Imported) > 0)
 }
 
 // TrialRebuilt reports whether the records of a stack on trial come from a rebuild. A rebuild misses objects that tags
 // cannot find, so the user can end such a trial but cannot finish the import.
 func TrialRebuilt(runs []Run) bool {
-	for _, e := range slices.Backward(runs) {
-		if e.BeginsTrial() || e.EndsImport() {
-			return e.Verb == VerbRebuild
+	for _, run := range slices.Backward(runs) {
+		if run.BeginsTrial() || run.EndsImport() {
+			return run.Verb == VerbRebuild
 		}
 	}
 	return false
 }
 
 // EndsImport reports whether the run ended a trial, either by finishing the import or by dropping the records.
-func (e *Run) EndsImport() bool { return e.completed(VerbLetGo) || e.completed(VerbDestroy) }
+func (run *Run) EndsImport() bool { return run.completed(VerbLetGo) || run.completed(VerbDestroy) }
 
 // TrialImporters returns the other stacks on trial that use a stack's outputs, directly or indirectly, with consumers
 // before their producers. Their imports must finish first, and they may use outputs that only this stack's trial has
@@ -217,9 +217,9 @@ func ImportArgs(stack string, importers ...string) []string {
 }
 
 func answersAtImport(runs []Run) []resource.Answered {
-	for _, e := range slices.Backward(runs) {
-		if e.Verb == VerbImport {
-			return e.Basis.Answers
+	for _, run := range slices.Backward(runs) {
+		if run.Verb == VerbImport {
+			return run.Basis.Answers
 		}
 	}
 	return nil

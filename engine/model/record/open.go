@@ -5,36 +5,36 @@ import "slices"
 // This file finds the work that a stack's own runs have left open. Package release adds what other stacks' runs show.
 
 // IsCleanUp reports whether a run deletes only selected resources, such as orphans.
-func (e *Run) IsCleanUp() bool { return e.Verb == VerbDestroy && len(e.Only) > 0 }
+func (run *Run) IsCleanUp() bool { return run.Verb == VerbDestroy && len(run.Only) > 0 }
 
 // IsRequest reports whether a run belongs to a deploy, a rollback or a destroy, as a move between stacks may. An answer,
 // such as a recovery or a clean-up, is no request.
-func (e *Run) IsRequest() bool {
-	isMoveOfDeploy := e.Verb == VerbMove && e.Request != nil
-	return isMoveOfDeploy || (e.appliesPlan() && !e.IsCleanUp())
+func (run *Run) IsRequest() bool {
+	isMoveOfDeploy := run.Verb == VerbMove && run.Request != nil
+	return isMoveOfDeploy || (run.appliesPlan() && !run.IsCleanUp())
 }
 
-func (e *Run) appliesPlan() bool {
-	return e.Verb == VerbDeploy || e.Verb == VerbRollback || e.Verb == VerbDestroy
+func (run *Run) appliesPlan() bool {
+	return run.Verb == VerbDeploy || run.Verb == VerbRollback || run.Verb == VerbDestroy
 }
 
 // CoversStack reports whether a run replaces all that earlier runs asked of its stack. Such a run either finishes
 // their work, or takes that work over.
-func (e *Run) CoversStack() bool {
-	isForWholeStack := e.appliesPlan() && len(e.Only) == 0
-	return !e.Refused && (isForWholeStack || e.Verb == VerbImport || e.HandsOver())
+func (run *Run) CoversStack() bool {
+	isForWholeStack := run.appliesPlan() && len(run.Only) == 0
+	return !run.Refused && (isForWholeStack || run.Verb == VerbImport || run.HandsOver())
 }
 
 // IsAutomaticRollbackOf reports whether a run is a rollback that a deploy has started itself.
-func (e *Run) IsAutomaticRollbackOf(deployed *Run) bool {
+func (run *Run) IsAutomaticRollbackOf(deployed *Run) bool {
 	askedForRollback := deployed.Request != nil && deployed.Request.RollsBack()
-	if e.Of != deployed.ID || !askedForRollback {
+	if run.Of != deployed.ID || !askedForRollback {
 		return false
 	}
-	if e.Release == nil || deployed.Release == nil { // Early builds of version 0.1 stored none.
-		return e.Release == deployed.Release && e.Owner == deployed.Owner
+	if run.Release == nil || deployed.Release == nil { // Early builds of version 0.1 stored none.
+		return run.Release == deployed.Release && run.Owner == deployed.Owner
 	}
-	return e.Release.ID == deployed.Release.ID
+	return run.Release.ID == deployed.Release.ID
 }
 
 // UndoneAutomaticallyBy returns the deploy that has started a run as its rollback, or nil. runs are those of its stack.

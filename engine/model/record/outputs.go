@@ -46,11 +46,11 @@ func (o Output) AnswerFrom(stack string) resource.Answer {
 // LastOutputs returns a stack's newest stored outputs, except those that a later run has invalidated.
 func LastOutputs(runs []Run) []Output {
 	var stale []string
-	for _, e := range slices.Backward(runs) {
-		if e.EndsStack() || e.Outputs != nil {
-			return slices.DeleteFunc(slices.Clone(e.Outputs), func(o Output) bool { return slices.Contains(stale, o.Name) })
+	for _, run := range slices.Backward(runs) {
+		if run.EndsStack() || run.Outputs != nil {
+			return slices.DeleteFunc(slices.Clone(run.Outputs), func(o Output) bool { return slices.Contains(stale, o.Name) })
 		}
-		stale = append(stale, e.StaleOutputs...)
+		stale = append(stale, run.StaleOutputs...)
 	}
 	return nil
 }
@@ -71,8 +71,8 @@ func Stands(v View, id StackID, runs []Run) (bool, error) {
 // DeployedLast reports whether the last run that changed anything was a complete deploy.
 func DeployedLast(runs []Run) bool {
 	for i := range slices.Backward(runs) {
-		if e := &runs[i]; !e.Refused && !e.Ended.IsZero() {
-			return e.completed(VerbDeploy)
+		if run := &runs[i]; !run.Refused && !run.Ended.IsZero() {
+			return run.completed(VerbDeploy)
 		}
 	}
 	return false

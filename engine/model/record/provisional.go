@@ -9,17 +9,17 @@ import (
 // provisional: CloudFormation would have discarded them in a rollback. A deploy with --only that made all its changes is left out.
 func UnreleasedRuns(runs []Run) (ids []string) {
 	for i := range slices.Backward(runs) {
-		e := &runs[i]
-		isOtherCompleteRun := e.Verb != VerbDeploy && e.Complete()
-		isLiveDeploy := e.IsSuccessfulDeploy() || e.mayHaveLeftOnlyDeletes()
+		run := &runs[i]
+		isOtherCompleteRun := run.Verb != VerbDeploy && run.Complete()
+		isLiveDeploy := run.IsSuccessfulDeploy() || run.mayHaveLeftOnlyDeletes()
 		// A deploy has ChangesLeft while another stack is behind, and the app may then still be rolled back.
-		isReleased := isLiveDeploy && !e.Refused && !e.ChangesLeft
+		isReleased := isLiveDeploy && !run.Refused && !run.ChangesLeft
 		switch {
-		case isOtherCompleteRun, e.EndsStack():
+		case isOtherCompleteRun, run.EndsStack():
 			return ids
 		case !isReleased:
-			ids = append(ids, e.ID)
-		case len(e.Only) == 0:
+			ids = append(ids, run.ID)
+		case len(run.Only) == 0:
 			return ids
 		}
 	}
@@ -30,8 +30,8 @@ func UnreleasedRuns(runs []Run) (ids []string) {
 func RestoreSameDeploy(runs []Run, x, y string) bool {
 	restored := map[string]string{}
 	for i := range runs {
-		if e := &runs[i]; e.Verb == VerbRollback {
-			restored[e.ID] = cmp.Or(restored[e.Basis.AsOf], e.Basis.AsOf)
+		if run := &runs[i]; run.Verb == VerbRollback {
+			restored[run.ID] = cmp.Or(restored[run.Basis.AsOf], run.Basis.AsOf)
 		}
 	}
 	return restored[x] != "" && restored[x] == restored[y]

@@ -10,26 +10,26 @@ import (
 )
 
 // ResumeArgs returns the arguments that resume an interrupted run. It is nil for a deploy, which needs a new plan.
-func (e *Run) ResumeArgs(stack string) []string {
-	inv := command.Invocation{Verb: e.Verb, Once: command.Once{Only: e.Only}}
+func (run *Run) ResumeArgs(stack string) []string {
+	inv := command.Invocation{Verb: run.Verb, Once: command.Once{Only: run.Only}}
 	switch {
-	case e.Verb == VerbImport: // It may have been a trial, so resuming it must not delete CloudFormation's stack.
-		return slices.Concat(ImportArgs(e.Stack.Name, e.Basis.ImportedWith...), e.Basis.ImportFlags, []string{"--keep-stack"})
-	case e.Verb == VerbLetGo:
-		return ImportArgs(e.Stack.Name, e.Basis.ImportedWith...)
-	case e.Basis.CFNExport != nil:
-		return e.Basis.CFNExport.Args(stack, e.Verb == VerbCancel, e.Basis.CFNExport.Then...)
-	case e.Release.IsRollback():
-		return e.Release.Resumption().Args()
-	case e.Of != "":
-		inv.Targets = []string{e.Of}
-		inv.UndoUpdates = new(e.Basis.UndoesUpdates())
+	case run.Verb == VerbImport: // It may have been a trial, so resuming it must not delete CloudFormation's stack.
+		return slices.Concat(ImportArgs(run.Stack.Name, run.Basis.ImportedWith...), run.Basis.ImportFlags, []string{"--keep-stack"})
+	case run.Verb == VerbLetGo:
+		return ImportArgs(run.Stack.Name, run.Basis.ImportedWith...)
+	case run.Basis.CFNExport != nil:
+		return run.Basis.CFNExport.Args(stack, run.Verb == VerbCancel, run.Basis.CFNExport.Then...)
+	case run.Release.IsRollback():
+		return run.Release.Resumption().Args()
+	case run.Of != "":
+		inv.Targets = []string{run.Of}
+		inv.UndoUpdates = new(run.Basis.UndoesUpdates())
 		return inv.As(command.Rollback).Args()
-	case e.Gen > 0 && len(e.Only) > 1: // This must never become a destroy, because other generations may be the live ones.
+	case run.Gen > 0 && len(run.Only) > 1: // This must never become a destroy, because other generations may be the live ones.
 		return []string{"orphans", "--check", "--stack", stack}
-	case e.Gen > 0:
-		return []string{"orphans", "resolve", stack, e.Only[0], "delete", "--gen", strconv.Itoa(e.Gen)}
-	case e.Verb == VerbDestroy:
+	case run.Gen > 0:
+		return []string{"orphans", "resolve", stack, run.Only[0], "delete", "--gen", strconv.Itoa(run.Gen)}
+	case run.Verb == VerbDestroy:
 		inv.Targets = []string{stack}
 		return inv.Args()
 	default:

@@ -34,9 +34,9 @@ type Basis struct {
 	Source string `json:"source,omitempty"`
 	// AsOf is the earlier run whose source this one uses instead of files. For a rollback, that is the deploy that it returns to.
 	AsOf string `json:"asOf,omitempty"`
-	// Layers has what a run with AsOf takes from other templates than Source. It maps a logical ID, or OutputPrefix and an
+	// Overlays has what a run with AsOf takes from other templates than Source. It maps a logical ID, or OutputPrefix and an
 	// output's name, to the run that has stored the template, or to "" if the stack lacked that resource or output.
-	Layers map[string]string `json:"layers,omitempty"`
+	Overlays map[string]string `json:"layers,omitempty"`
 	// FromStore is set by "deploy --finish" to the run whose command it finishes. The other fields describe that
 	// command's files, and not those of the machine that finished it.
 	FromStore string `json:"fromStore,omitempty"`
@@ -94,7 +94,7 @@ func (b Basis) clone() Basis {
 	b.Parameters = maps.Clone(b.Parameters)
 	b.Encrypted = maps.Clone(b.Encrypted)
 	b.Overridden = maps.Clone(b.Overridden)
-	b.Layers = maps.Clone(b.Layers)
+	b.Overlays = maps.Clone(b.Overlays)
 	b.AppStacks = slices.Clone(b.AppStacks)
 	b.Checkout.Files = maps.Clone(b.Checkout.Files)
 	b.Checkout.Inputs = slices.Clone(b.Checkout.Inputs)
@@ -168,33 +168,33 @@ func LastDeploy(runs []Run) *Run { return lastInEffect(runs, (*Run).deploys) }
 
 // LastWholeDeploy is LastDeploy without the deploys that were refused, or limited to some resources.
 func LastWholeDeploy(runs []Run) *Run {
-	return lastInEffect(runs, func(e *Run) bool { return e.deploys() && !e.Refused && len(e.Only) == 0 })
+	return lastInEffect(runs, func(run *Run) bool { return run.deploys() && !run.Refused && len(run.Only) == 0 })
 }
 
 // LastWithParameters returns the run whose parameters the stack has. Unlike LastDeploy, it counts a rebuild and an
 // unfinished rollback, but no refused deploy.
 func LastWithParameters(runs []Run) *Run {
-	return lastInEffect(runs, func(e *Run) bool {
-		if e.Verb == VerbRebuild {
-			return e.Exit == 0 && e.Basis.Parameters != nil
+	return lastInEffect(runs, func(run *Run) bool {
+		if run.Verb == VerbRebuild {
+			return run.Exit == 0 && run.Basis.Parameters != nil
 		}
-		return (e.deploys() && !e.Refused) || e.IsRollbackInEffect()
+		return (run.deploys() && !run.Refused) || run.IsRollbackInEffect()
 	})
 }
 
 // deploys reports whether a run is a deploy, however it ended, or a complete run that has the same effect.
-func (e *Run) deploys() bool { return e.Verb == VerbDeploy || e.Complete() }
+func (run *Run) deploys() bool { return run.Verb == VerbDeploy || run.Complete() }
 
 // lastInEffect returns the newest matching run that no destroy, export or rollback has undone, or nil.
 func lastInEffect(runs []Run, fits func(*Run) bool) *Run {
 	undone := map[string]bool{}
-	for i, e := range slices.Backward(runs) {
+	for i, run := range slices.Backward(runs) {
 		switch {
-		case e.EndsStack():
+		case run.EndsStack():
 			return nil
-		case e.completed(VerbRollback) && !e.wentBack():
-			undone[e.Of] = true
-		case fits(&runs[i]) && (e.Verb != VerbDeploy || !undone[e.ID]): // such a rollback undoes only creates
+		case run.completed(VerbRollback) && !run.wentBack():
+			undone[run.Of] = true
+		case fits(&runs[i]) && (run.Verb != VerbDeploy || !undone[run.ID]): // such a rollback undoes only creates
 			return &runs[i]
 		}
 	}
@@ -204,10 +204,10 @@ func lastInEffect(runs []Run, fits func(*Run) bool) *Run {
 // StackIDOf returns a stack's AWS::StackId, or "" if the stack was destroyed or never had one. It skips refused runs,
 // whose plans may be of a stack that has been destroyed and created again.
 func StackIDOf(runs []Run) string {
-	for _, e := range slices.Backward(runs) {
-		hasID := e.Basis.StackID != "" && !e.Refused
-		if e.EndsStack() || hasID {
-			return e.Basis.StackID
+	for _, run := range slices.Backward(runs) {
+		hasID := run.Basis.StackID != "" && !run.Refused
+		if run.EndsStack() || hasID {
+			return run.Basis.StackID
 		}
 	}
 	return ""
@@ -233,20 +233,20 @@ func AnyRun(*Run) bool { return true }
 func UsedApartAmong(runs []Run, counts func(*Run) bool) (needed, inLeftovers []resource.Answered) {
 	into := &needed
 	for i := len(runs) - 1; i >= 0; i-- {
-		e := &runs[i]
-		if !counts(e) {
+		run := &runs[i]
+		if !counts(run) {
 			continue
 		}
-		if e.EndsStack() {
+		if run.EndsStack() {
 			break
 		}
-		if !e.Refused {
-			*into = append(*into, e.Basis.Answers...)
+		if !run.Refused {
+			*into = append(*into, run.Basis.Answers...)
 		}
-		if !e.completed(VerbDeploy) && !e.wentBack() {
+		if !run.completed(VerbDeploy) && !run.wentBack() {
 			continue
 		}
-		if !e.CleanUpLeft && !e.wentBack() {
+		if !run.CleanUpLeft && !run.wentBack() {
 			break
 		}
 		into = &inLeftovers

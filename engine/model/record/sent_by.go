@@ -20,7 +20,7 @@ func (o Owner) SharesClock(here Owner) bool { return o.SharesHost(here) && o.Boo
 // SentBy returns the latest time, by the clock of next's machine, at which the run sender can have stored a call. runs
 // are the stack's runs. next is a run that follows them all, and may be the last of them.
 func SentBy(runs []Run, sender string, next Run) time.Time {
-	at := slices.IndexFunc(runs, func(e Run) bool { return e.ID == sender })
+	at := slices.IndexFunc(runs, func(run Run) bool { return run.ID == sender })
 	if at < 0 {
 		return next.Began.Add(-next.Silence)
 	}

@@ -17,7 +17,7 @@ type Source struct {
 const KeptDeploys = 5
 
 // KeptSources returns the digests of the sources that a stack keeps: those of its newest rollback targets and of its last
-// run, each with its layers. An unfinished import keeps its own, since its last step needs the characters that
+// run, each with its overlays. An unfinished import keeps its own, since its last step needs the characters that
 // CloudFormation does not show.
 func KeptSources(runs []Run) []string {
 	if len(runs) == 0 {
@@ -30,14 +30,14 @@ func KeptSources(runs []Run) []string {
 		targets = append(targets, last)
 	}
 	for _, at := range targets {
-		if layers := layersUpTo(runs, at); layers.Top() != nil {
-			kept = slices.Concat(kept, layers.Runs(), layers.Unsummarized())
+		if overlays := overlaysUpTo(runs, at); overlays.Top() != nil {
+			kept = slices.Concat(kept, overlays.Runs(), overlays.Unsummarized())
 		}
 	}
-	if e := CustodyOf(runs).Trial(); e != nil {
-		kept = append(kept, e)
+	if run := CustodyOf(runs).Trial(); run != nil {
+		kept = append(kept, run)
 	}
-	return lists.Unique(lists.Map(kept, func(e *Run) string { return e.Basis.Source }))
+	return lists.Unique(lists.Map(kept, func(run *Run) string { return run.Basis.Source }))
 }
 
 // KeptPlans returns the fingerprints of the plans that a stack keeps whatever their size or age: those of its newest
@@ -45,20 +45,20 @@ func KeptSources(runs []Run) []string {
 func KeptPlans(runs []Run) (fingerprints []string) {
 	next := ""
 	targets := 0
-	for _, e := range slices.Backward(runs) {
-		if e.isRollbackTarget() && targets < KeptDeploys {
-			fingerprints = append(fingerprints, e.Plan, next)
+	for _, run := range slices.Backward(runs) {
+		if run.isRollbackTarget() && targets < KeptDeploys {
+			fingerprints = append(fingerprints, run.Plan, next)
 			targets++
 		}
-		if !e.Refused && e.Plan != "" {
-			next = e.Plan
+		if !run.Refused && run.Plan != "" {
+			next = run.Plan
 		}
 	}
 	return fingerprints
 }
 
 // newestWithSources returns the indexes of the newest matching runs that have up to KeptDeploys distinct sources. Of
-// runs with the same source, it returns only the newest few, whose layers may differ.
+// runs with the same source, it returns only the newest few, whose overlays may differ.
 func newestWithSources(runs []Run, matches func(*Run) bool) (indexes []int) {
 	var digests []string
 	for i := len(runs) - 1; i >= 0 && len(digests) < KeptDeploys; i-- {
@@ -83,7 +83,7 @@ func TargetBefore(runs []Run, at int) int {
 	return lastBefore(runs, at, (*Run).isRollbackTarget)
 }
 
-func (e *Run) isRollbackTarget() bool { return e.isWhole() || e.IsFinishedPart() }
+func (run *Run) isRollbackTarget() bool { return run.isWhole() || run.IsFinishedPart() }
 
 // LastWhole is TargetBefore without the finished parts.
 func LastWhole(runs []Run, at int) int { return lastBefore(runs, at, (*Run).isWhole) }
@@ -95,15 +95,15 @@ func LastComplete(runs []Run) int { return lastBefore(runs, len(runs), (*Run).Co
 // lastBefore returns the index of the last matching run before runs[at] that was not rolled back by then, or -1.
 func lastBefore(runs []Run, at int, matches func(*Run) bool) int {
 	undone := map[string]bool{}
-	for i, e := range slices.Backward(runs) {
+	for i, run := range slices.Backward(runs) {
 		switch {
-		case e.EndsStack():
+		case run.EndsStack():
 			return -1
 		case i >= at:
-		case matches(&runs[i]) && !undone[e.ID]:
+		case matches(&runs[i]) && !undone[run.ID]:
 			return i
-		case e.completed(VerbRollback):
-			undone[e.Of] = true
+		case run.completed(VerbRollback):
+			undone[run.Of] = true
 		}
 	}
 	return -1
@@ -111,24 +111,24 @@ func lastBefore(runs []Run, at int, matches func(*Run) bool) int {
 
 // IsRollbackInEffect reports whether a run is a rollback of the whole stack to an earlier template, whatever it left
 // undone. The user has rejected the release that it undoes, so no later rollback may return to that release (S24).
-func (e *Run) IsRollbackInEffect() bool {
-	return e.Verb == VerbRollback && e.Basis.AsOf != "" && e.ranOnWholeStack()
+func (run *Run) IsRollbackInEffect() bool {
+	return run.Verb == VerbRollback && run.Basis.AsOf != "" && run.ranOnWholeStack()
 }
 
 // PartlyUndone returns the IDs of the runs whose updates may still be in service after the run target, because target
 // is a rollback that did not restore every resource. The result includes target, and is nil for any other run.
 func PartlyUndone(runs []Run, target string) (ids []string) {
-	for _, e := range slices.Backward(runs) {
-		if e.ID == target {
-			leftUpdates := e.IsRollbackInEffect() && e.Outcome() == RunUnfinished
+	for _, run := range slices.Backward(runs) {
+		if run.ID == target {
+			leftUpdates := run.IsRollbackInEffect() && run.Outcome() == RunUnfinished
 			if !leftUpdates {
 				break
 			}
-			target = e.Basis.AsOf
+			target = run.Basis.AsOf
 		} else if len(ids) == 0 { // The run came after target.
 			continue
 		}
-		ids = append(ids, e.ID)
+		ids = append(ids, run.ID)
 	}
 	return ids
 }

@@ -13,25 +13,25 @@ type Counter interface {
 
 // DataCount says how much data an object holds. The zero value means that nothing was counted.
 type DataCount struct {
-	State     HoldingState `json:"state"`
-	Count     int64        `json:"count"`
-	Unit      string       `json:"unit"` // what was counted, in the singular: "item"
-	Precision Precision    `json:"precision,omitempty"`
-	LastWrite time.Time    `json:"lastWrite,omitzero"` // zero if unknown
-	Why       string       `json:"why,omitempty"`      // why the state is unknown
+	State     DataState `json:"state"`
+	Count     int64     `json:"count"`
+	Unit      string    `json:"unit"` // what was counted, in the singular: "item"
+	Precision Precision `json:"precision,omitempty"`
+	LastWrite time.Time `json:"lastWrite,omitzero"` // zero if unknown
+	Why       string    `json:"why,omitempty"`      // why the state is unknown
 	// MayBeWebsite is set for an empty bucket, unless a read has shown that it has no website configuration.
 	MayBeWebsite bool `json:"mayBeWebsite,omitempty"`
 	// ShowsNoUse is set for log streams, which pile up by themselves, and for a queue in which no message was counted.
 	ShowsNoUse bool `json:"-"`
 }
 
-// HoldingState is the result of a count. Only HoldsNothing permits a delete without an approval for data (S25).
-type HoldingState string
+// DataState is the result of a count. Only ContainsNothing permits a delete without an approval for data (S25).
+type DataState string
 
 const (
-	HoldsNothing HoldingState = "empty" // a read that cannot lag has found nothing
-	HoldsData    HoldingState = "data"  // the object has data, or no read can prove that it has none
-	HoldsUnknown HoldingState = "unknown"
+	ContainsNothing DataState = "empty" // a read that cannot lag has found nothing
+	ContainsData    DataState = "data"  // the object has data, or no read can prove that it has none
+	ContentsUnknown DataState = "unknown"
 )
 
 // Precision says how far a count can be trusted. It is empty for an exact count.
@@ -43,7 +43,7 @@ const (
 )
 
 // IsEmpty reports whether the object is proven empty.
-func (h DataCount) IsEmpty() bool { return h.State == HoldsNothing }
+func (h DataCount) IsEmpty() bool { return h.State == ContainsNothing }
 
 // MayBeInUse reports whether a count has found data that somebody may have put into a table, a bucket, a queue or the like,
 // or has failed.

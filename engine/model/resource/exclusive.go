@@ -125,7 +125,7 @@ func (s *Schema) contests(e Exclusive, a, b value.Map) bool {
 	return !differs(e.Param)
 }
 
-// IsHeldBy reports whether the service refuses to delete an object while an object of type typ refers to it.
-func (s *Schema) IsHeldBy(typ string) bool {
-	return slices.ContainsFunc(s.HeldBy, func(holder string) bool { return typ == holder || strings.HasPrefix(typ, holder+"::") })
+// IsBlockedByUser reports whether the service refuses to delete an object while an object of type typ refers to it.
+func (s *Schema) IsBlockedByUser(typ string) bool {
+	return slices.ContainsFunc(s.BlockingUsers, func(holder string) bool { return typ == holder || strings.HasPrefix(typ, holder+"::") })
 }

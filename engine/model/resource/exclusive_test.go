@@ -27,9 +27,9 @@ func TestWhatTwoObjectsCannotShare(t *testing.T) {
 }
 
 func TestAHolderIsATypeOrAService(t *testing.T) {
-	s := &Schema{DeleteTraits: DeleteTraits{HeldBy: []string{"Cloud::DB", "Cloud::Net::Listener"}}}
+	s := &Schema{DeleteTraits: DeleteTraits{BlockingUsers: []string{"Cloud::DB", "Cloud::Net::Listener"}}}
 	for typ, want := range map[string]bool{"Cloud::DB::Cluster": true, "Cloud::Net::Listener": true, "Cloud::Net::ListenerRule": false} {
-		if s.IsHeldBy(typ) != want {
+		if s.IsBlockedByUser(typ) != want {
 			t.Errorf("%s: want %v", typ, want)
 		}
 	}

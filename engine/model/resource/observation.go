@@ -30,8 +30,8 @@ type Observation struct {
 	OutsideWitness value.Value `json:"-"`
 	// Backfilling names an index that the service is filling, if nothing else keeps the object from being Ready.
 	Backfilling string `json:"-"`
-	// Holds is the service's latest count of the object's data, or "". The count may be stale, so it is only displayed.
-	Holds string
+	// Contents is the service's latest count of the object's data, or "". The count may be stale, so it is only displayed.
+	Contents string
 	// ReservedTags has the aws: tags in their original form, for updates that must send them back. Owner also has them.
 	ReservedTags []value.Value `json:"-"`
 	// Unlisted has the top-level members of a read that the schema lacks. An update of a Patched type sends them back.

@@ -48,10 +48,10 @@ func TestTakingBackAHotfixNeedsAnApproval(t *testing.T) {
 		d := drafts.New(c.item)
 		lost := map[string]*record.Run{"Api": hotfix, "Worker": hotfix}
 		d.Request.Stored = &pass.Stored{
-			LostLayerOf: func(id string) *record.Run { return lost[id] },
+			LostOverlayOf: func(id string) *record.Run { return lost[id] },
 		}
 		GuardHotfixes(d)
-		if got := slices.Contains(d.Plan.Items[0].Needs, plan.GrantOverwrite); got != c.want {
+		if got := slices.Contains(d.Plan.Items[0].Needs, plan.ApprovalOverwrite); got != c.want {
 			t.Errorf("%s: it needs an approval: %v, want %v", name, got, c.want)
 		}
 	}

@@ -38,7 +38,7 @@ func MarkImpliedByYes(d *pass.Draft) {
 func replacesAttachment(d *pass.Draft, it *plan.Item) bool {
 	isAttachment := it.IsAttachment() && d.InTemplate(it.ID) && d.Graph.Resource(it.ID).Type == it.Type
 	replaces := it.Removal || it.Action == action.Replace || len(it.MaybeReplace) > 0 || (it.Marks.Recreates && it.Action != action.Create)
-	return isAttachment && replaces && it.OldType == "" && !slices.Contains(it.Needs, plan.GrantDeleteFirst)
+	return isAttachment && replaces && it.OldType == "" && !slices.Contains(it.Needs, plan.ApprovalDeleteFirst)
 }
 
 func replacesFailedVersion(d *pass.Draft, it *plan.Item) bool {

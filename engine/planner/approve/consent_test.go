@@ -109,7 +109,7 @@ func (historyView) Plan(string) ([]byte, bool, error) { return nil, false, nil }
 
 // S24
 func TestYesDeletesWhatAReleaseHasCreatedUnlessLiveCodeMayNeedIt(t *testing.T) {
-	stays := drafts.With(drafts.Update("Api"), func(it *plan.Item) { it.Need(plan.GrantOverwrite) })
+	stays := drafts.With(drafts.Update("Api"), func(it *plan.Item) { it.Need(plan.ApprovalOverwrite) })
 	keepsStream := drafts.With(stays, func(it *plan.Item) { it.Marks.MayKeepStream = true })
 	makesWay := drafts.With(drafts.Create("Next"), func(it *plan.Item) { it.DeletesFirst = []record.Ref{{ID: "Policy", Gen: 1}} })
 	hasDeny := func(it *plan.Item) {

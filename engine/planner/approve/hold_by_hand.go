@@ -78,7 +78,7 @@ func isEarlierRevision(d *pass.Draft, served *record.Record, recorded, live stri
 // ranNoLater reports whether one run of the stack did not follow another. An unknown run is taken to be the oldest.
 func ranNoLater(d *pass.Draft, run, other string) bool {
 	indexOf := func(id string) int {
-		return slices.IndexFunc(d.Runs, func(e record.Run) bool { return e.ID == id })
+		return slices.IndexFunc(d.Runs, func(run record.Run) bool { return run.ID == id })
 	}
 	return indexOf(run) <= indexOf(other)
 }

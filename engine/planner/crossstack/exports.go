@@ -78,12 +78,12 @@ func CheckRollbackExports(ctx context.Context, d *pass.Draft) error {
 // added or changed an output.
 func outputsSince(runs []record.Run, runID string) (now []plan.Output, changed func(plan.Output) bool) {
 	var before []plan.Output
-	for _, e := range runs {
-		if e.ID == runID {
+	for _, run := range runs {
+		if run.ID == runID {
 			before = now
 		}
-		if e.Outputs != nil {
-			now = e.Outputs
+		if run.Outputs != nil {
+			now = run.Outputs
 		}
 	}
 	return now, func(o plan.Output) bool {

@@ -42,14 +42,14 @@ func RunsToRollBack(v record.View, stack record.StackID, run string) (map[record
 
 // RunThatWithdrew returns the exporter's newest deploy whose rollback would export the imported value again, or "".
 func RunThatWithdrew(runs []record.Run, imported resource.Answered) string {
-	for i, e := range slices.Backward(runs) {
-		if e.Verb != record.VerbDeploy || e.Refused {
+	for i, run := range slices.Backward(runs) {
+		if run.Verb != record.VerbDeploy || run.Refused {
 			continue
 		}
 		target := record.TargetBefore(runs, i)
 		back := exportsOf{imported.From, record.LastOutputs(runs[:target+1])}
 		if back.has(imported.Lookup, imported.Value) {
-			return e.ID
+			return run.ID
 		}
 	}
 	return ""
@@ -59,11 +59,11 @@ func RunThatWithdrew(runs []record.Run, imported resource.Answered) string {
 // new values, or nil.
 func lastJointRelease(v record.View, exporter, importer record.StackID) (map[record.StackID]string, error) {
 	runs, err := v.Runs(exporter)
-	for _, e := range slices.Backward(runs) {
-		if e.Verb != record.VerbDeploy || e.Refused {
+	for _, run := range slices.Backward(runs) {
+		if run.Verb != record.VerbDeploy || run.Refused {
 			continue
 		}
-		together, err := RunsToRollBack(v, exporter, e.ID)
+		together, err := RunsToRollBack(v, exporter, run.ID)
 		if err != nil || together[importer] != "" {
 			return together, err
 		}
@@ -91,7 +91,7 @@ func unfinishedRelease(v record.View, exporter, importer record.StackID) (string
 		return "", err
 	}
 	theirs, err := v.Runs(importer)
-	began := slices.IndexFunc(theirs, func(e record.Run) bool { return e.ID == together[importer] })
+	began := slices.IndexFunc(theirs, func(run record.Run) bool { return run.ID == together[importer] })
 	if err != nil || record.LastComplete(theirs) >= began {
 		return "", err
 	}
@@ -140,8 +140,8 @@ func refuseRollback(ctx context.Context, d *pass.Draft, target string, imported 
 		if err := cmp.Or(err, ourErr, theirErr); err != nil {
 			return err
 		}
-		hadThatValue := func(e record.Run) bool {
-			return e.ID == target && exportsOf{d.Stack.Name, e.Outputs}.has(resource.Lookup{Name: export}, imported.Value)
+		hadThatValue := func(run record.Run) bool {
+			return run.ID == target && exportsOf{d.Stack.Name, run.Outputs}.has(resource.Lookup{Name: export}, imported.Value)
 		}
 		if slices.ContainsFunc(ours, hadThatValue) { // The importer uses the target's value, so rolling it back would undo a good release.
 			return words.ExportMoves.With(export, importer.Name).AsRefusal()
@@ -158,21 +158,21 @@ func refuseRollback(ctx context.Context, d *pass.Draft, target string, imported 
 // RunThatBeganToUse returns the newest deploy that started to use a lookup or got a new value for it, or "". It ignores
 // rollbacks, because one that only removed resources leaves the value in use.
 func RunThatBeganToUse(runs []record.Run, used resource.Lookup) string {
-	imported := func(e *record.Run) value.Value {
-		for _, a := range e.Basis.Answers {
+	imported := func(run *record.Run) value.Value {
+		for _, a := range run.Basis.Answers {
 			if a.Lookup == used {
 				return a.Value
 			}
 		}
 		return value.Value{}
 	}
-	for i, e := range slices.Backward(runs) {
-		if e.Verb != record.VerbDeploy || e.Refused || !imported(&e).IsSet() {
+	for i, run := range slices.Backward(runs) {
+		if run.Verb != record.VerbDeploy || run.Refused || !imported(&run).IsSet() {
 			continue
 		}
 		before := record.LastWhole(runs, i)
-		if before < 0 || !value.Equal(imported(&runs[before]), imported(&e)) {
-			return e.ID
+		if before < 0 || !value.Equal(imported(&runs[before]), imported(&run)) {
+			return run.ID
 		}
 	}
 	return ""
@@ -221,21 +221,21 @@ func (x exportsOf) has(q resource.Lookup, v value.Value) bool {
 	return slices.ContainsFunc(x.outputs, func(o record.Output) bool { return o.Export == q.Name && value.Equal(o.Value, v) })
 }
 
-func (x exportsOf) importsIn(e *record.Run) []resource.Answered {
-	return lists.Filter(e.Basis.Answers, func(a resource.Answered) bool { return a.Kind == resource.LookupExport && a.From == x.stack })
+func (x exportsOf) importsIn(run *record.Run) []resource.Answered {
+	return lists.Filter(run.Basis.Answers, func(a resource.Answered) bool { return a.Kind == resource.LookupExport && a.From == x.stack })
 }
 
 // runThatLeft returns the importer's deploy that switched from the exports in x to newer ones. It returns "" if the
 // importer only added imports. Such an importer can be rolled back separately, which the user has not requested.
 func (x exportsOf) runThatLeft(runs []record.Run) string {
 	isNewer := func(a resource.Answered) bool { return !x.has(a.Lookup, a.Value) }
-	for i, e := range slices.Backward(runs) {
+	for i, run := range slices.Backward(runs) {
 		before := record.LastWhole(runs, i)
-		if e.Verb != record.VerbDeploy || e.Refused || before < 0 {
+		if run.Verb != record.VerbDeploy || run.Refused || before < 0 {
 			continue
 		}
 		had := x.importsIn(&runs[before])
-		has := x.importsIn(&e)
+		has := x.importsIn(&run)
 		if slices.ContainsFunc(had, isNewer) || !slices.ContainsFunc(has, isNewer) {
 			continue
 		}
@@ -243,7 +243,7 @@ func (x exportsOf) runThatLeft(runs []record.Run) string {
 			return !slices.ContainsFunc(has, func(a resource.Answered) bool { return a.Lookup == old.Lookup && value.Equal(a.Value, old.Value) })
 		}
 		if slices.ContainsFunc(had, isGivenUp) {
-			return e.ID
+			return run.ID
 		}
 		break
 	}

@@ -245,8 +245,8 @@ func isDeleteOf(it *plan.Item, s record.Step) bool {
 // isUndone reports whether a later or a planned rollback returns to a deploy before runs[i].
 func isUndone(runs []record.Run, i int, earlier plan.Earlier) bool {
 	before := pass.RunIDs(runs[:i])
-	hasUndone := func(e record.Run) bool {
-		return e.Verb == record.VerbRollback && !e.Refused && slices.Contains(before, e.Basis.AsOf)
+	hasUndone := func(run record.Run) bool {
+		return run.Verb == record.VerbRollback && !run.Refused && slices.Contains(before, run.Basis.AsOf)
 	}
 	willUndo := func(p *plan.Plan) bool { return slices.Contains(p.Undone, runs[i].ID) }
 	return slices.ContainsFunc(runs[i+1:], hasUndone) || slices.ContainsFunc(earlier, willUndo)

@@ -27,7 +27,7 @@ func UnfinishedImport(flags command.Flags, stack record.StackID, importers []str
 		return words.ImportLettingGo.With(finish)
 	}
 	if len(obstacles) > 0 {
-		return words.TrialUnfinishedHeld.With(finish, obstacles)
+		return words.TrialUnfinishedBlocks.With(finish, obstacles)
 	}
 	return words.ImportUnfinished.With(finish, EndTrialCommand(flags, stack, importers))
 }

@@ -152,13 +152,13 @@ func droppedSinceImport(ctx context.Context, st record.Store, stack record.Stack
 			return err
 		}
 		var imported []string
-		for _, e := range slices.Backward(runs) {
-			if e.Verb != record.VerbImport || len(imported) > 0 { // The last import may have been killed before it recorded anything.
+		for _, run := range slices.Backward(runs) {
+			if run.Verb != record.VerbImport || len(imported) > 0 { // The last import may have been killed before it recorded anything.
 				continue
 			}
-			stackID = e.Basis.StackID
+			stackID = run.Basis.StackID
 			for _, s := range steps {
-				if s.RunID == e.ID && s.Name == record.StepPersist(s.ID) {
+				if s.RunID == run.ID && s.Name == record.StepPersist(s.ID) {
 					imported = append(imported, s.ID)
 				}
 			}
@@ -205,11 +205,11 @@ func CanImport(ctx context.Context, st record.Store, stack record.StackID, id st
 		}
 		runs, err := v.Runs(stack)
 		imported := map[string]bool{}
-		for _, e := range runs {
-			if e.Verb == string(plan.VerbDeploy) {
+		for _, run := range runs {
+			if run.Verb == string(plan.VerbDeploy) {
 				clear(imported)
 			}
-			imported[e.ID] = e.Verb == record.VerbImport && e.Basis.StackID == id
+			imported[run.ID] = run.Verb == record.VerbImport && run.Basis.StackID == id
 		}
 		if err == nil && (len(bad) > 0 || slices.ContainsFunc(records, func(r record.Record) bool { return !imported[r.CreatedBy] })) {
 			return words.ImportNameTaken.With(stack.Name).AsRefusal()

@@ -27,7 +27,7 @@ func KeepForOthers(ctx context.Context, d *pass.Draft) error {
 	uses = lists.Filter(uses, func(u state.Use) bool {
 		// The other stack is in this deploy, or its plan runs before this one and stops using ("releases") the value.
 		movesOn := slices.Contains(d.Request.Others, u.By.Name) || d.Env.Earlier.Releases(u.By, u.Lookup)
-		return (u.HoldsObject() || removesOrphans) && !movesOn
+		return (u.KeepsObject() || removesOrphans) && !movesOn
 	})
 	if len(uses) == 0 {
 		return err

@@ -69,7 +69,7 @@ func BlockDeletesOfKeptTargets(d *pass.Draft) {
 		}
 		undo := command.Shell(command.DriftUndo.Flag(), holder)
 		if it.Removal && it.Superseded {
-			it.Skip(words.KeptHoldsRevision.With(it.ID, holder, path, undo))
+			it.Skip(words.KeptStopsRevision.With(it.ID, holder, path, undo))
 		} else {
 			it.Block(verdict.StillUsed, words.KeptRefersToDeleted.With(holder, path, undo))
 		}

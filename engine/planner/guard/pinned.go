@@ -58,7 +58,7 @@ func keepFor(d *pass.Draft, pin *plan.Item, used *record.Record, deleter *plan.I
 	if used.Stack != d.Stack {
 		name = plan.Qualified(used.Stack.Name, name)
 	}
-	why := words.PinUses.With(pin.ID, name, plan.ApprovalLine(plan.GrantUnguarded, name, ""))
+	why := words.PinUses.With(pin.ID, name, plan.ApprovalLine(plan.ApprovalUnguarded, name, ""))
 	ids := state.IdentifiersOf(used).WithoutSmallNumbers()
 	for _, it := range lists.Where(items, (*plan.Item).CanRun) {
 		if it == deleter || dropsReference(d, it, ids) {

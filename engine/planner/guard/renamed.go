@@ -27,10 +27,10 @@ func BlockRenamed(d *pass.Draft) {
 	for i := range items {
 		it := &items[i]
 		p, ok := d.Env.Cloud.Provider(it.Type)
-		holdsKey := len(it.Key) > 0 && !it.FreesKey()
+		containsKey := len(it.Key) > 0 && !it.FreesKey()
 		removes := it.Removal && it.Action != action.Blocked
 		isUnshared := ok && p.Schema().Sharing == nil // Two IDs may have a shared object at once (S81).
-		if !isUnshared || !removes || !holdsKey {
+		if !isUnshared || !removes || !containsKey {
 			continue
 		}
 		same := wanted()[p.Schema().Claim(d.Stack.Scope, it.Key)]
@@ -65,7 +65,7 @@ func KeepRenamed(d *pass.Draft, from, to *plan.Item) words.Message {
 		return words.KeepByMoving.With(movecheck.MoveFlag(&d.Moves, mv))
 	}
 	forget := d.Env.Flags.Line("state", "forget", d.Stack.String(), from.ID, "--gen", strconv.Itoa(from.Gen))
-	return words.KeepRenamed.With(forget, plan.ApprovalLine(plan.GrantAdopt, to.ID, from.Physical))
+	return words.KeepRenamed.With(forget, plan.ApprovalLine(plan.ApprovalAdopt, to.ID, from.Physical))
 }
 
 // wantedByClaim indexes the template's items whose key is known.

@@ -102,9 +102,9 @@ func removesGroup(ctx context.Context, d *pass.Draft, group, revokingRun string)
 // commandOf returns the ID that a run shares with the other runs of its command, or "" if none was recorded.
 func commandOf(v record.View, stack record.StackID, run string) (string, error) {
 	runs, err := v.Runs(stack)
-	for _, e := range runs {
-		if e.ID == run && e.Release != nil {
-			return e.Release.ID, nil
+	for _, other := range runs {
+		if other.ID == run && other.Release != nil {
+			return other.Release.ID, nil
 		}
 	}
 	return "", err

@@ -54,7 +54,7 @@ func settleShared(d *pass.Draft, it *plan.Item, items []plan.Item) {
 			}
 		}
 	}
-	if d.Rollback != nil && onlyHoldsForBlocked(*s, it, items) { // Otherwise the rollback would seem to have work left, however often it ran.
+	if d.Rollback != nil && onlyKeepsForBlocked(*s, it, items) { // Otherwise the rollback would seem to have work left, however often it ran.
 		it.Action = action.Noop
 		it.Calls = nil
 		it.Fields = nil
@@ -67,14 +67,14 @@ func settleShared(d *pass.Draft, it *plan.Item, items []plan.Item) {
 	}
 }
 
-// onlyHoldsForBlocked reports whether an update is complete, except for removing members that blocked items are to take
+// onlyKeepsForBlocked reports whether an update is complete, except for removing members that blocked items are to take
 // over. It takes the subject by value because it modifies the subject.
-func onlyHoldsForBlocked(s decide.Subject, it *plan.Item, items []plan.Item) bool {
+func onlyKeepsForBlocked(s decide.Subject, it *plan.Item, items []plan.Item) bool {
 	if it.Action != action.Update || len(it.Leaves) == 0 || s.Record.Status != record.Created {
 		return false
 	}
 	isDeployed := value.Equal(value.OfMap(s.Record.Params), value.OfMap(s.Sealer.SealMap(s.Desired)))
 	blocked := lists.Filter(items, func(other plan.Item) bool { return other.Action == action.Blocked })
-	holds := s.HoldForSuccessors(blocked)
+	holds := s.KeepForSuccessors(blocked)
 	return isDeployed && holds && len(decide.Decide(&s).Calls) == 0
 }

@@ -107,7 +107,7 @@ func keepsObject(it *plan.Item) bool {
 // guard against replacement then applies in advance too, or the run would stop halfway. It returns false in a rollback,
 // which replaces nothing.
 func expectsReplacement(d *pass.Draft, it *plan.Item) bool {
-	return d.Rollback == nil && it.Action == action.Update && slices.Contains(it.Needs, plan.GrantReplace)
+	return d.Rollback == nil && it.Action == action.Update && slices.Contains(it.Needs, plan.ApprovalReplace)
 }
 
 // guardOfStep returns the kind of never guard that applies to an item's action, or "".
@@ -152,7 +152,7 @@ func forbid(d *pass.Draft, it *plan.Item, staying, lifted record.Guards) {
 		it.Block(verdict.Forbidden, plan.WhyForbidden(staying[0]), words.LiftFirst.With())
 	default:
 		it.Lifted = it.Lifted.And(lifted...)
-		it.Need(plan.GrantUnguarded)
+		it.Need(plan.ApprovalUnguarded)
 		it.Unguarded = append(it.Unguarded, words.StillForbidden.With(lifted[0].Key, lifted[0].Value))
 	}
 }

@@ -72,7 +72,7 @@ func recordOf(stack, id, typ string) record.Record {
 }
 
 func (s *scene) create(id, typ string) {
-	s.items = append(s.items, plan.Item{ID: id, Type: typ, Gen: 1, Action: action.Create, Needs: []plan.Grant{plan.GrantChange}})
+	s.items = append(s.items, plan.Item{ID: id, Type: typ, Gen: 1, Action: action.Create, Needs: []plan.Approval{plan.ApprovalChange}})
 }
 
 func (s *scene) deployed(r record.Record, it plan.Item) {
@@ -90,9 +90,9 @@ func (s *scene) keep(id, typ string) {
 }
 
 func (s *scene) delete(id, typ string) {
-	it := plan.Item{Action: action.Delete, Removal: true, Calls: []string{"Delete"}, Needs: []plan.Grant{plan.GrantDelete}}
+	it := plan.Item{Action: action.Delete, Removal: true, Calls: []string{"Delete"}, Needs: []plan.Approval{plan.ApprovalDelete}}
 	if schema, _ := schemaOf(typ); schema.DataBearing {
-		it.Need(plan.GrantDataLoss)
+		it.Need(plan.ApprovalDataLoss)
 	}
 	s.deployed(recordOf("shop", id, typ), it)
 }
@@ -100,7 +100,7 @@ func (s *scene) delete(id, typ string) {
 func (s *scene) retain(id, typ string) {
 	r := recordOf("shop", id, typ)
 	r.DeletionPolicy = record.PolicyRetain
-	s.deployed(r, plan.Item{Action: action.Retain, Removal: true, Needs: []plan.Grant{plan.GrantChange}})
+	s.deployed(r, plan.Item{Action: action.Retain, Removal: true, Needs: []plan.Approval{plan.ApprovalChange}})
 }
 
 // switchUser adds the function Api, whose one setting goes from the object of a resource to that of another.
@@ -108,7 +108,7 @@ func (s *scene) switchUser(from, to string) {
 	r := recordOf("shop", "Api", function)
 	r.DependsOn = []record.Ref{{ID: from, Gen: 1}}
 	setting := diff.Field{Verdict: diff.Differs, Recorded: value.Of(strings.ToLower(from)), Desired: value.Of(strings.ToLower(to))}
-	s.deployed(r, plan.Item{Action: action.Update, Needs: []plan.Grant{plan.GrantChange}, DependsOn: []string{to}, Fields: []diff.Field{setting}})
+	s.deployed(r, plan.Item{Action: action.Update, Needs: []plan.Approval{plan.ApprovalChange}, DependsOn: []string{to}, Fields: []diff.Field{setting}})
 }
 
 func (s *scene) match(from, to record.Address, evidence move.Evidence) {
@@ -160,8 +160,8 @@ type review struct {
 }
 
 func reviewOf(p *plan.Plan) review {
-	given := plan.Grants{}
-	given.GiveAll(p, plan.GrantChange)
+	given := plan.Approvals{}
+	given.GiveAll(p, plan.ApprovalChange)
 	given.Allow(p, plan.Allowance{Deletes: []string{"*"}, IsOfFlags: true})
 	sorted := func(list []string) string { return strings.Join(slices.Sorted(slices.Values(list)), " ") }
 	ids := func(items []*plan.Item) string {

@@ -61,7 +61,7 @@ func (in *Input) addressOnLastTrial(r *record.Record) (_ record.Address, found b
 // resources, such as two consumers of a queue, would run until the import is finished, and the move would no longer be
 // possible.
 func (in *Input) blockDuplicateOnTrial(own itemsByAddress, match move.Match) {
-	if !slices.ContainsFunc(own.among(match.Old...), func(it *plan.Item) bool { return it.Marks.HeldByCloudFormation }) {
+	if !slices.ContainsFunc(own.among(match.Old...), func(it *plan.Item) bool { return it.Marks.OwnedByCloudFormation }) {
 		return
 	}
 	for _, it := range own.among(match.New...) {

@@ -55,6 +55,6 @@ func (in *Input) blockJobBesideRetained(it *plan.Item) {
 	if fate.Kind != state.Retained || in.History.KeptByDestroy(fate) {
 		return
 	}
-	it.Block(verdict.ClaimedTwice, words.JobRunsTwice.With(it.Retained, plan.ApprovalLine(plan.GrantAdopt, it.ID, it.Retained)))
+	it.Block(verdict.ClaimedTwice, words.JobRunsTwice.With(it.Retained, plan.ApprovalLine(plan.ApprovalAdopt, it.ID, it.Retained)))
 	in.offerRetained(it)
 }

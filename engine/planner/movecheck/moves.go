@@ -20,7 +20,7 @@ import (
 // This file keeps a rename from losing a resource (S67). For example, the user renames the table Orders to Sales in the
 // template. The plan would create an empty Sales and delete Orders. Package move has found that the two match. This
 // file suggests "--move Orders=Sales" on both items (suggest), and makes the create wait until the delete is approved
-// (holdBothEnds). If the table goes to another stack, its create there is blocked instead.
+// (blockBothEnds). If the table goes to another stack, its create there is blocked instead.
 //
 // The "ends" of a move are its removed item and its new item. own always has the items of the stack being planned.
 
@@ -32,7 +32,7 @@ func (in *Input) MarkSuspectedMoves(items []plan.Item) {
 		match.New = own.openTargets(match.New)
 		if len(match.New) > 0 {
 			in.suggest(own, match)
-			in.holdBothEnds(own, match)
+			in.blockBothEnds(own, match)
 		}
 	}
 	in.blockRenamesUndoneByImport(own)
@@ -170,14 +170,14 @@ func (in *Input) flagsMakingRoom(mv record.Move) string {
 	return MoveFlag(in.Moves, mv)
 }
 
-// holdBothEnds keeps a deploy from creating an empty resource instead of moving an existing one. After that create, the
+// blockBothEnds keeps a deploy from creating an empty resource instead of moving an existing one. After that create, the
 // move could no longer be detected, and the next plan would offer to delete the old resource.
 //
 // Within a stack, the create waits until the delete is approved, even if the resource holds no data, because two copies
 // of a schedule would both run (S61). Different stacks deploy in separate runs, so both items are blocked until the
 // user decides. They are blocked only if data is at risk, if the resource is a job, or if a former address or a moved:
 // entry shows that they are the same resource.
-func (in *Input) holdBothEnds(own itemsByAddress, match move.Match) {
+func (in *Input) blockBothEnds(own itemsByAddress, match move.Match) {
 	declared := match.Evidence == move.FormerAddress || match.Entry != ""
 	startsEmpty := slices.ContainsFunc(match.New, func(at record.Address) bool { return !existsAlready(own[at]) })
 	leavesData := startsEmpty && slices.ContainsFunc(match.Old, in.isWorthWaitingFor)
@@ -215,7 +215,7 @@ func (in *Input) holdBothEnds(own itemsByAddress, match move.Match) {
 			it.Block(verdict.ClaimedTwice, slices.Concat(words.Messages{words.NotAMove.With()}, aboutMove(it, match))...)
 		case it.Action == action.Retain && (declared || leavesData):
 			// Orders has DeletionPolicy: Retain, so --yes alone would drop its record, and leave its data unused.
-			in.holdRetained(it)
+			in.guardRetained(it)
 		}
 	}
 }
@@ -241,8 +241,8 @@ func aboutMove(it *plan.Item, match move.Match) words.Messages {
 	return it.Why[max(len(it.Why)-sentences, 0):]
 }
 
-// holdRetained prevents --yes alone from dropping the record of a retained resource that may have moved.
-func (in *Input) holdRetained(it *plan.Item) {
+// guardRetained prevents --yes alone from dropping the record of a retained resource that may have moved.
+func (in *Input) guardRetained(it *plan.Item) {
 	if it.IsPart() { // A bucket's policy already waits for the approval of its bucket.
 		return
 	}
@@ -300,7 +300,7 @@ func (in *Input) markUnresolvedMoves(own itemsByAddress) {
 		if i := slices.IndexFunc(arrivals, func(d record.Departure) bool { return d.From.Stack != in.Stack.Name }); i >= 0 {
 			it.MayHaveMoved = true
 			it.Also(words.CameFromStack.With(arrivals[i].From))
-			if it.Action == action.Retain && !it.LeavesData && in.holdsAppData(it.Type) {
+			if it.Action == action.Retain && !it.LeavesData && in.containsAppData(it.Type) {
 				leaveData(it, words.LeftUnused.With(in.schemaOf(it.Type).Data))
 			}
 		}
@@ -345,7 +345,7 @@ func (in *Input) hintAtMoves(items []plan.Item, own itemsByAddress) {
 			continue
 		}
 		dataStays := (it.Action == action.Retain || waitsForImport) && schema.DataBearing
-		if dataStays || slices.Contains(it.Needs, plan.GrantDataLoss) {
+		if dataStays || slices.Contains(it.Needs, plan.ApprovalDataLoss) {
 			it.Also(words.MoveIfRenamed.With(ids[0], MoveFlag(in.Moves, record.Move{From: in.address(it.ID), To: in.address(ids[0])})))
 			hinted = append(hinted, it)
 			in.awaitDecision(own, it, in.address(ids[0]))
@@ -370,7 +370,7 @@ func (in *Input) awaitDecision(own itemsByAddress, old *plan.Item, targets ...re
 	case old.LeavesData:
 		needLossInsteadOfYes(old)
 	default:
-		in.holdRetained(old)
+		in.guardRetained(old)
 	}
 	waitFor(old, lists.Filter(own.among(targets...), func(it *plan.Item) bool { return it.Action == action.Create }))
 }
@@ -380,7 +380,7 @@ func (in *Input) awaitDecision(own itemsByAddress, old *plan.Item, targets ...re
 func (in *Input) isWorthWaitingFor(at record.Address) bool {
 	r := in.recordAt(at)
 	onlyServes := slices.ContainsFunc(in.Moves.Switches, func(s move.Switch) bool { return s.Old == at && s.Auxiliary })
-	return r != nil && in.holdsAppData(r.Type) && !onlyServes && !in.IsRollback
+	return r != nil && in.containsAppData(r.Type) && !onlyServes && !in.IsRollback
 }
 
 // couldBecome reports whether a removed resource with application data could be updated in place to match a new
@@ -388,7 +388,7 @@ func (in *Input) isWorthWaitingFor(at record.Address) bool {
 func (in *Input) couldBecome(removal, create *plan.Item) bool {
 	r := in.State.Generation(removal.Ref())
 	schema := in.schemaOf(removal.Type)
-	if r == nil || !schema.HoldsAppData() {
+	if r == nil || !schema.ContainsAppData() {
 		return false
 	}
 	was := schema.CreateOnly(r.Params)
@@ -405,7 +405,7 @@ func (in *Input) blockMovedAway(items []plan.Item) {
 	for i := range items {
 		it := &items[i]
 		// An earlier deploy's template refers to the original data, so --move none does not allow an empty substitute.
-		isAnother := in.NothingMoved && (!in.IsEarlierSource || !in.holdsAppData(it.Type))
+		isAnother := in.NothingMoved && (!in.IsEarlierSource || !in.containsAppData(it.Type))
 		isNew := !it.Removal && in.State.Peek(it.ID) == nil
 		if !isNew || isAnother || len(it.LooksMoved) > 0 {
 			continue

@@ -103,7 +103,7 @@ func (in *Input) guardPossibleReplacement(own itemsByAddress, s move.Switch) {
 	old := own[s.Old]
 	isRetained := old != nil && old.Action == action.Retain
 	movesAreSettled := in.NothingMoved || in.IsEarlierSource
-	if !isRetained || s.Auxiliary || movesAreSettled || !in.holdsAppData(old.Type) {
+	if !isRetained || s.Auxiliary || movesAreSettled || !in.containsAppData(old.Type) {
 		return
 	}
 	flag := MoveFlag(in.Moves, record.Move{From: s.Old, To: s.New[0]})
@@ -210,7 +210,7 @@ func (in *Input) guardCreateBesideRetained(own itemsByAddress, it *plan.Item) {
 	isOfTrial := in.addedByEndedTrial(it)
 	startsAfresh := in.History.KeptByDestroy(fate) && !isOfTrial
 	cannotDecrypt := creates && schema.EncryptsData && !startsAfresh && in.protectsDeployed(it.ID)
-	lacksData := cannotDecrypt || (creates && schema.HoldsAppData())
+	lacksData := cannotDecrypt || (creates && schema.ContainsAppData())
 	startsEmpty := lacksData && !startsAfresh && (in.Referenced[it.ID] || isOfTrial)
 	if !lacksData && !isOfTrial {
 		return
@@ -337,7 +337,7 @@ func (in *Input) NoteEarlierObjects(p *plan.Plan) {
 	}
 	for _, it := range lists.Where(p.Items, func(it *plan.Item) bool { return !it.Removal && !it.ReclaimsRetained && it.Status == record.Created }) {
 		fate := in.History.Fate(it.ID, it.Type)
-		if fate.Kind == state.Retained && fate.Undone && in.holdsAppData(it.Type) && !fate.Tombstone.Key.Equal(it.Key) {
+		if fate.Kind == state.Retained && fate.Undone && in.containsAppData(it.Type) && !fate.Tombstone.Key.Equal(it.Key) {
 			p.Note(in.restoreAdvice(fate.Tombstone, it.ID, fate.Run))
 		}
 	}
@@ -347,7 +347,7 @@ func (in *Input) NoteEarlierObjects(p *plan.Plan) {
 // restores it.
 func (in *Input) restoreAdvice(tombstone *record.Tombstone, id, run string) words.Message {
 	physical := in.schemaOf(tombstone.Type).Physical(tombstone.Key)
-	byRollback := slices.ContainsFunc(in.Runs, func(e record.Run) bool { return e.ID == run && e.Of != "" })
+	byRollback := slices.ContainsFunc(in.Runs, func(other record.Run) bool { return other.ID == run && other.Of != "" })
 	switch {
 	case !byRollback:
 		return words.EarlierOne.With(id, physical, run, RollbackLine(in.Flags, run))
@@ -357,9 +357,9 @@ func (in *Input) restoreAdvice(tombstone *record.Tombstone, id, run string) word
 	return words.EarlierOneStays.With(id, physical, run)
 }
 
-func (in *Input) holdsAppData(typ string) bool {
+func (in *Input) containsAppData(typ string) bool {
 	p, known := in.Provider(typ)
-	return known && p.Schema().HoldsAppData()
+	return known && p.Schema().ContainsAppData()
 }
 
 // noteRetainedVersion flags a replacement whose dependents leave data behind in the retained object. Approving the
@@ -371,14 +371,14 @@ func (in *Input) noteRetainedVersion(it *plan.Item) {
 	schema := in.schemaOf(it.Type)
 	retained := state.Keeps(it.PolicyReplace) || state.Keeps(in.State.Peek(it.ID).UpdateReplacePolicy)
 	switch {
-	case !retained || !in.holdsAppData(it.Type):
+	case !retained || !in.containsAppData(it.Type):
 	case it.Old == "": // The old generation's object no longer exists.
 	case it.ReturnsTo > 0:
 		leaveData(it, words.DependentsSwitchBack.With(it.Physical, schema.Data))
 	case it.Retained != "":
 		leaveData(it, words.StartsEmpty.With(it.Old, schema.Data))
 		it.BesideRetained = true
-		it.Also(words.EarlierOneFits.With(it.Retained, plan.ApprovalLine(plan.GrantAdopt, it.ID, it.Retained)))
+		it.Also(words.EarlierOneFits.With(it.Retained, plan.ApprovalLine(plan.ApprovalAdopt, it.ID, it.Retained)))
 	default:
 		leaveData(it, words.StartsEmpty.With(it.Old, schema.Data))
 		for _, tombstone := range slices.Backward(in.State.Tombstones()) {
@@ -404,13 +404,13 @@ func needApprovalToLeaveData(it *plan.Item, how words.Message) {
 	needLossInsteadOfYes(it)
 }
 
-// needLossInsteadOfYes replaces an item's required approvals with approval of data loss, keeping only GrantUnguarded.
+// needLossInsteadOfYes replaces an item's required approvals with approval of data loss, keeping only ApprovalUnguarded.
 // If an ordinary approval remained in the list, --yes alone would start the item.
 func needLossInsteadOfYes(it *plan.Item) {
-	unguarded := slices.Contains(it.Needs, plan.GrantUnguarded)
-	it.Needs = []plan.Grant{plan.GrantDataLoss}
+	unguarded := slices.Contains(it.Needs, plan.ApprovalUnguarded)
+	it.Needs = []plan.Approval{plan.ApprovalDataLoss}
 	if unguarded {
-		it.Need(plan.GrantUnguarded)
+		it.Need(plan.ApprovalUnguarded)
 	}
 }
 

@@ -34,7 +34,7 @@ func (in *Input) guardSettings(own itemsByAddress) {
 		old := &in.State.Records()[i]
 		it := own[old.Address()]
 		switch {
-		case it == nil, it.Gen != old.Gen, !in.holdsAppData(old.Type):
+		case it == nil, it.Gen != old.Gen, !in.containsAppData(old.Type):
 		case it.Action == action.Retain && !in.switchesToNew(old):
 			in.guardRetainedRemoval(it, old, in.leaversOf(own, old))
 		case !it.Removal:
@@ -44,24 +44,24 @@ func (in *Input) guardSettings(own itemsByAddress) {
 	}
 	for _, it := range own {
 		// Dependents may return to an earlier object, or leave another stack's resource for a new one.
-		if returns := it.ReclaimsRetained || it.Restores > 0; returns && !it.LeavesData && in.holdsAppData(it.Type) {
+		if returns := it.ReclaimsRetained || it.Restores > 0; returns && !it.LeavesData && in.containsAppData(it.Type) {
 			in.markReturn(own, it)
 		}
 		getsUsers := it.Action == action.Create && in.Referenced[it.ID]
-		if getsUsers && !it.LeavesData && in.holdsAppData(it.Type) {
+		if getsUsers && !it.LeavesData && in.containsAppData(it.Type) {
 			in.markSubstituteForOtherStack(own, it)
 		}
 	}
 	// Objects that an earlier deploy has retained, and that have only a tombstone.
 	for _, tombstone := range in.History.Retained() {
-		if in.holdsAppData(tombstone.Type) {
+		if in.containsAppData(tombstone.Type) {
 			schema := in.schemaOf(tombstone.Type)
 			retained := &record.Record{Physical: schema.Physical(tombstone.Key)}
 			markLeavers(own, retained, words.LeavesRetained.With(retained.Physical, schema.Data))
 		}
 	}
 	for r := range in.State.All {
-		if r.Status == record.Retired && in.holdsAppData(r.Type) {
+		if r.Status == record.Retired && in.containsAppData(r.Type) {
 			in.markSwitchOfVersion(own, r)
 		}
 	}
@@ -78,7 +78,7 @@ func (in *Input) markLeaversOfFormerStacks(own itemsByAddress) {
 	for i := range in.State.Others {
 		r := &in.State.Others[i]
 		hasLeft := slices.Contains(last.Basis.AppStacks, r.Stack.Name) && !slices.Contains(in.AppStacks, r.Stack.Name)
-		if hasLeft && r.Status != record.Retired && in.holdsAppData(r.Type) {
+		if hasLeft && r.Status != record.Retired && in.containsAppData(r.Type) {
 			markLeavers(own, r, words.LeavesFormerStack.With(r.Address(), in.schemaOf(r.Type).Data))
 		}
 	}
@@ -114,7 +114,7 @@ func (in *Input) markSwitchOfVersion(own itemsByAddress, old *record.Record) {
 // reports data loss for it.
 func (in *Input) returnsWithLoss(old *record.Record) bool {
 	returns := func(it *plan.Item) bool {
-		isLoss := it.LeavesData || slices.Contains(it.Needs, plan.GrantDataLoss)
+		isLoss := it.LeavesData || slices.Contains(it.Needs, plan.ApprovalDataLoss)
 		restoresIt := it.ID == old.ID && it.Restores > 0 && it.Physical == old.Physical
 		return restoresIt && it.CanRun() && isLoss
 	}
@@ -218,7 +218,7 @@ func (in *Input) blockUnfollowedEntries(own itemsByAddress) {
 func (in *Input) dependentsSwitchingAlong(own itemsByAddress, mv record.Move) []*plan.Item {
 	source := own[mv.From]
 	old := in.recordAt(mv.From)
-	if source == nil || old == nil || !in.holdsAppData(old.Type) {
+	if source == nil || old == nil || !in.containsAppData(old.Type) {
 		return nil
 	}
 	namesTarget := func(f diff.Field) bool {

@@ -19,7 +19,7 @@ func WaitingGroups(d *pass.Draft) {
 	if len(members) == 0 {
 		return
 	}
-	held := p.HeldBack(d.NeedsOnlyYes)
+	held := p.Waiting(d.NeedsOnlyYes)
 	for _, group := range lists.GroupBy(members, func(it *plan.Item) string { return it.Group }) {
 		ids := lists.Map(group, func(it *plan.Item) string { return it.ID })
 		waitsAsMember := func(it *plan.Item) bool {

@@ -29,7 +29,7 @@ func LostRecords(d *pass.Draft) {
 		}
 	}
 	for _, id := range slices.Compact(custom) {
-		p.Note(words.LostNoDelete.With(id, plan.ApprovalLine(plan.GrantAdopt, id, "ID")))
+		p.Note(words.LostNoDelete.With(id, plan.ApprovalLine(plan.ApprovalAdopt, id, "ID")))
 	}
 	if len(others) > 0 {
 		p.Note(words.LostNotDeleted.With(words.Join(", ", slices.Compact(others)...)))

@@ -17,7 +17,7 @@ func TestAGroupIsExplainedIfAMemberWaitsOnlyForThatReason(t *testing.T) {
 		it.Group = "Api"
 		return it
 	}
-	needsFlag := member(drafts.With(drafts.Update("Api"), func(it *plan.Item) { it.Need(plan.GrantOverwrite) }))
+	needsFlag := member(drafts.With(drafts.Update("Api"), func(it *plan.Item) { it.Need(plan.ApprovalOverwrite) }))
 	for name, c := range map[string]struct {
 		items []plan.Item
 		want  bool

@@ -186,7 +186,7 @@ func (w *prerequisites) resolveConflict(c conflict) bool {
 	// by is the item that removes, replaces or updates the holder.
 	deletes := by.Action == action.Delete || (by.Action == action.Replace && by.Order == plan.CreateFirst)
 	switch {
-	case by.Removal && by.ID != it.ID && slices.Contains(by.Needs, plan.GrantDataLoss):
+	case by.Removal && by.ID != it.ID && slices.Contains(by.Needs, plan.ApprovalDataLoss):
 		// The holder has data, and may only have been renamed, like a queue that keeps its QueueName.
 		it.Block(verdict.ClaimedTwice)
 		guard.BlockRename(w.Draft, by, it)
@@ -221,7 +221,7 @@ func (w *prerequisites) resolveConflict(c conflict) bool {
 		it.Also(words.AfterRelease.With(c.what, by.ID))
 	}
 	if c.sameKey && by.ID != it.ID { // The object could be kept, so approving deletes in general is not enough (S3).
-		it.Need(plan.GrantDeleteFirst)
+		it.Need(plan.ApprovalDeleteFirst)
 		it.Also(guard.KeepRenamed(w.Draft, by, it))
 	}
 	return true
@@ -283,7 +283,7 @@ func (w *prerequisites) addDependents(s *decide.Subject) {
 		dependents = append(dependents, child.Ref())
 	}
 	for _, ref := range dependents {
-		prevents := isChild[ref] || s.IsHeldBy(w.State.Generation(ref).Type)
+		prevents := isChild[ref] || s.IsBlockedByUser(w.State.Generation(ref).Type)
 		movesAway := slices.Contains(users, ref) && !w.waitsForSuccessor(ref.ID)
 		switch it := w.remover(ref); {
 		case w.seen[ref], it.FoundGone(w.State.Generation(ref)):
@@ -306,7 +306,7 @@ func (w *prerequisites) addDependents(s *decide.Subject) {
 // until the end if possible, and always if it may only have been renamed. prevents is set if the dependent prevents the
 // dependency's delete. movesAway is set if the dependent can stop using the dependency before the successor runs.
 func (w *prerequisites) deletedBefore(it *plan.Item, prevents, movesAway bool) bool {
-	hasData := slices.Contains(it.Needs, plan.GrantDataLoss)
+	hasData := slices.Contains(it.Needs, plan.ApprovalDataLoss)
 	switch {
 	case retains(w.Draft, it):
 		return false

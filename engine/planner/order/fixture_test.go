@@ -191,7 +191,7 @@ func editFrom(id, param, deployed string) change {
 		s.Record.Params = s.Record.Params.With(param, value.Of(deployed))
 		s.Look.Obs.Params = s.Record.Params
 		it.Action = action.Update
-		it.Needs = []plan.Grant{plan.GrantChange}
+		it.Needs = []plan.Approval{plan.ApprovalChange}
 		it.Fields = append(it.Fields, diff.Field{Path: value.Path(param), Verdict: diff.Differs, Edited: true})
 	}
 }
@@ -202,8 +202,8 @@ func act(id string, kind action.Kind) change {
 	return with(id, func(it *plan.Item) { it.Action = kind })
 }
 
-func need(id string, grant plan.Grant) change {
-	return with(id, func(it *plan.Item) { it.Need(grant) })
+func need(id string, approval plan.Approval) change {
+	return with(id, func(it *plan.Item) { it.Need(approval) })
 }
 
 func block(id string) change {
@@ -214,7 +214,7 @@ func create(id string) change {
 	return with(id, func(it *plan.Item) {
 		it.Action = action.Create
 		it.Status = ""
-		it.Needs = []plan.Grant{plan.GrantChange}
+		it.Needs = []plan.Approval{plan.ApprovalChange}
 	})
 }
 
@@ -229,7 +229,7 @@ func inRollback(d *pass.Draft) {
 	runs := []record.Run{{ID: "good"}}
 	d.Verb = pass.Restore
 	d.Rollback = &pass.Rollback{Runs: runs, Target: &runs[0]}
-	d.Request.Stored = &pass.Stored{LostLayerOf: func(string) *record.Run { return nil }}
+	d.Request.Stored = &pass.Stored{LostOverlayOf: func(string) *record.Run { return nil }}
 }
 
 // edges lists the IDs that each item has in one of its members, as in "Api:Role,Policy Live:Api".

@@ -18,8 +18,8 @@ import (
 // new version, which Web would then have to use, and no later edit could bring the old version number back. So the
 // launch template's update is grouped with Web's, and waits too.
 
-// HoldSourcesOfGuarded groups each change that a guard stops with the changes that cause it.
-func HoldSourcesOfGuarded(d *pass.Draft) {
+// GroupSourcesOfGuarded groups each change that a guard stops with the changes that cause it.
+func GroupSourcesOfGuarded(d *pass.Draft) {
 	items := d.Plan.Items
 	guarded := lists.Where(items, func(it *plan.Item) bool { return len(guardedFields(d, it)) > 0 })
 	if len(guarded) == 0 {
@@ -34,7 +34,7 @@ func HoldSourcesOfGuarded(d *pass.Draft) {
 			held = append(held, source.ID)
 		}
 		if len(held) > 0 {
-			it.Also(words.HoldsSources.With(words.Some(held, pass.MaxNamed)))
+			it.Also(words.StopsSources.With(words.Some(held, pass.MaxNamed)))
 		}
 		if it.Intended() == action.Update && len(it.Never.Under(record.NeverUpdate)) > 0 {
 			noteMovedSource(d, it, fields)

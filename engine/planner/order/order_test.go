@@ -56,7 +56,7 @@ func TestAKeyWaitsForTheDataThatItReturnsWith(t *testing.T) {
 		d := drafts.New(drafts.Create("Key"), drafts.With(drafts.Create("Table"), func(it *plan.Item) { it.Action = c.data }))
 		group := state.Group{Data: record.Ref{ID: "Table", Gen: 1}, Members: []*record.Tombstone{{ID: "Key"}}}
 		d.Returning = []pass.DeclaredGroup{{Group: group, Reason: c.reason}}
-		HoldMembers(d)
+		AwaitReturningData(d)
 		if got := d.Plan.Item("Key", 0).Serves; got != c.want {
 			t.Errorf("%s: the key waits for %q, want %q", name, got, c.want)
 		}
@@ -119,14 +119,14 @@ func TestAnEditWaitsWithTheGuardedChangeThatItCauses(t *testing.T) {
 		changes changes
 		want    string
 	}{
-		"it needs an approval":     {changes{follows, need("Web", plan.GrantUnguarded)}, "Image Web"},
+		"it needs an approval":     {changes{follows, need("Web", plan.ApprovalUnguarded)}, "Image Web"},
 		"it is blocked":            {changes{follows, block("Web")}, "Image Web"},
 		"it needs none":            {changes{follows}, ""},
-		"it has another cause":     {changes{need("Web", plan.GrantUnguarded)}, ""},
+		"it has another cause":     {changes{need("Web", plan.ApprovalUnguarded)}, ""},
 		"its create is unfinished": {changes{follows, block("Web"), isUnfinished}, ""},
 	} {
 		d := draftOf(t, fleet, append(changes{edit("Image"), editFrom("Web", "Uses", "old")}, c.changes...))
-		HoldSourcesOfGuarded(d)
+		GroupSourcesOfGuarded(d)
 		if got := drafts.IDsWhere(d, isGrouped); got != c.want {
 			t.Errorf("%s: grouped %q, want %q", name, got, c.want)
 		}

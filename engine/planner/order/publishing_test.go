@@ -34,7 +34,9 @@ func TestARollbackMovesAnAliasBeforeItsFunction(t *testing.T) {
 	code, alias := edit("Api"), edit("Live")
 	mayBeReplaced := with("Api", func(it *plan.Item) { it.MaybeReplace = []value.Path{"Shape"} })
 	lacksArchive := with("Api", func(it *plan.Item) { it.Marks.LacksAsset = true })
-	lacksTemplate := func(d *pass.Draft) { d.Request.Stored.LostLayerOf = func(string) *record.Run { return &record.Run{} } }
+	lacksTemplate := func(d *pass.Draft) {
+		d.Request.Stored.LostOverlayOf = func(string) *record.Run { return &record.Run{} }
+	}
 	for name, c := range map[string]struct {
 		changes changes
 		want    string
@@ -46,8 +48,8 @@ func TestARollbackMovesAnAliasBeforeItsFunction(t *testing.T) {
 		"the version is removed":     {changes{code, alias, remove("Version")}, ""},
 		"the alias stays":            {changes{code}, ""},
 		"the alias is new":           {changes{code, create("Live")}, ""},
-		"the alias needs approval":   {changes{code, alias, need("Live", plan.GrantOverwrite)}, ""},
-		"the code needs approval":    {changes{code, alias, need("Api", plan.GrantOverwrite)}, ""},
+		"the alias needs approval":   {changes{code, alias, need("Live", plan.ApprovalOverwrite)}, ""},
+		"the code needs approval":    {changes{code, alias, need("Api", plan.ApprovalOverwrite)}, ""},
 		"the function is new":        {changes{create("Api"), alias}, ""},
 		"it may be replaced":         {changes{code, alias, mayBeReplaced}, ""},
 		"an old function returns":    {changes{code, alias, with("Api", func(it *plan.Item) { it.Restores = 1 })}, ""},
@@ -68,8 +70,8 @@ func TestARollbackMovesAnAliasBeforeItsFunction(t *testing.T) {
 // S61, S91
 func TestRoutesGoLiveAfterTheirNewPermissions(t *testing.T) {
 	permits, deploys := create("Invoke"), create("Deployment")
-	lacksApproval := need("ViaStage", plan.GrantReplace)
-	needsApproval := need("Invoke", plan.GrantReplace)
+	lacksApproval := need("ViaStage", plan.ApprovalReplace)
+	needsApproval := need("Invoke", plan.ApprovalReplace)
 	for name, c := range map[string]struct {
 		changes        changes
 		order, grouped string

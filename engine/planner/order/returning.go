@@ -5,10 +5,10 @@ import (
 	"reclaim/engine/planner/pass"
 )
 
-// HoldMembers makes each member wait while its data is blocked or not approved (S61). A key that returned alone would be
+// AwaitReturningData makes each member wait while its data is blocked or not approved (S61). A key that returned alone would be
 // part of the next destroy. The create of a new member waits too, because the user may yet take the data back, and a
 // new key would then be in the old key's place.
-func HoldMembers(d *pass.Draft) {
+func AwaitReturningData(d *pass.Draft) {
 	if len(d.Returning) == 0 {
 		return
 	}

@@ -14,9 +14,9 @@ import (
 func MarkKeepableData(d *pass.Draft) {
 	for _, it := range lists.Where(d.Plan.Items, pass.IsUpdate) {
 		onlyLosesData := len(decide.ClassifyChanges(it.Fields).Write) == 1 && !resource.IsCustom(it.Type)
-		isNotNeeded := onlyLosesData || d.Graph.Resource(it.ID).Schema.HoldsLogs
+		isNotNeeded := onlyLosesData || d.Graph.Resource(it.ID).Schema.ContainsLogs
 		keepsObject := it.Restores == 0 && it.MovedFrom.ID == "" && !it.MayBeReplaced()
-		if it.Asks(plan.GrantDataLoss) && isNotNeeded && keepsObject && it.Group == "" {
+		if it.Asks(plan.ApprovalDataLoss) && isNotNeeded && keepsObject && it.Group == "" {
 			it.Also(words.RollbackMayKeepData.With())
 			it.Marks.MayKeepData = true
 		}

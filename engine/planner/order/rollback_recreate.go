@@ -44,7 +44,7 @@ func isDeleteWithoutData(d *pass.Draft, it *plan.Item) bool {
 		r := d.State.Generation(it.Ref())
 		return it.Intended() == action.Delete && r != nil && !p.Schema().DeleteLosesData(r.Params)
 	}
-	return it.Asks(plan.GrantDelete) && !it.Asks(plan.GrantDataLoss)
+	return it.Asks(plan.ApprovalDelete) && !it.Asks(plan.ApprovalDataLoss)
 }
 
 // deletesOfRivals returns the deletes of a recreated resource's rivals, and the deletes that those wait for. It omits a

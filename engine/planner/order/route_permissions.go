@@ -18,7 +18,7 @@ import (
 // permitted only /old.
 
 // AwaitPermissions makes each change that puts routes live wait for the new permissions of those routes.
-// note.HeldRoutes explains the result.
+// note.WaitingRoutes explains the result.
 func AwaitPermissions(d *pass.Draft) {
 	items := d.Plan.Items
 	isNewPermission := func(it *plan.Item) bool {
@@ -28,24 +28,24 @@ func AwaitPermissions(d *pass.Draft) {
 	if len(permissions) == 0 {
 		return
 	}
-	d.HeldRoutes = map[string][]string{}
+	d.WaitingRoutes = map[string][]string{}
 	if d.RestoresTemplate() {
 		awaitRestoredPermissions(d, permissions, items)
 		return
 	}
 	publishers := groupByAPI(d, lists.Where(items, func(it *plan.Item) bool { return publishesRoutes(d, it) }))
 	for _, permission := range permissions {
-		holdRoutes(d, permission, publishersNeeding(d, permission, publishers, items), items)
+		delayRoutes(d, permission, publishersNeeding(d, permission, publishers, items), items)
 	}
 }
 
-// holdRoutes makes the changes that put routes live wait for one of their permissions.
-func holdRoutes(d *pass.Draft, permission *plan.Item, changes []*plan.Item, items []plan.Item) {
+// delayRoutes makes the changes that put routes live wait for one of their permissions.
+func delayRoutes(d *pass.Draft, permission *plan.Item, changes []*plan.Item, items []plan.Item) {
 	for _, change := range changes {
 		awaitPermission(d, change, permission, items)
 	}
-	permission.Marks.HoldsRoutes = len(changes) > 0
-	d.HeldRoutes[permission.ID] = lists.Map(changes, func(it *plan.Item) string { return it.ID })
+	permission.Marks.DelaysRoutes = len(changes) > 0
+	d.WaitingRoutes[permission.ID] = lists.Map(changes, func(it *plan.Item) string { return it.ID })
 }
 
 // awaitRestoredPermissions is AwaitPermissions for a rollback (S91). Unchanged routes count too, because the stage may
@@ -64,7 +64,7 @@ func awaitRestoredPermissions(d *pass.Draft, permissions []*plan.Item, items []p
 		if permission.CanRun() {
 			changes = lists.Where(items, func(it *plan.Item) bool { return putsLive(d, it, needing) })
 		}
-		holdRoutes(d, permission, changes, items)
+		delayRoutes(d, permission, changes, items)
 	}
 }
 

@@ -68,10 +68,10 @@ type Draft struct {
 	// What a pass leaves for a later pass, or for the planner. If Confirmed or Implied gains a move, the planner starts
 	// again with it. Both are about revisions: the CDK can give a Lambda version a new ID although its function is
 	// unchanged, and Lambda refuses to publish the same version twice.
-	Outputs    []template.ResolvedOutput
-	HeldRoutes map[string][]string // by a new Lambda permission's ID: the API's changes that wait for it
-	Confirmed  []record.Move       // such moves that a --move pattern has matched
-	Implied    []record.Move       // such moves that nobody has asked for
+	Outputs       []template.ResolvedOutput
+	WaitingRoutes map[string][]string // by a new Lambda permission's ID: the API's changes that wait for it
+	Confirmed     []record.Move       // such moves that a --move pattern has matched
+	Implied       []record.Move       // such moves that nobody has asked for
 
 	// AwaitNamesake reports whether CloudFormation has a stack of the same name, whose resources a deploy would duplicate.
 	// It waits for a call that is already under way. It is nil unless this may be the stack's first deploy.

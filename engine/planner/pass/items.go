@@ -59,7 +59,7 @@ func IsUpdate(it *plan.Item) bool { return it.Action == action.Update }
 
 // RunIDs returns the IDs of some runs.
 func RunIDs(runs []record.Run) []string {
-	return lists.Map(runs, func(e record.Run) string { return e.ID })
+	return lists.Map(runs, func(run record.Run) string { return run.ID })
 }
 
 // CreatesObject reports whether an item creates a new object, rather than restoring an earlier one.

@@ -14,7 +14,7 @@ import (
 )
 
 func draftWithDelete() *Draft {
-	queue := plan.Item{ID: "Jobs", Removal: true, Action: action.Delete, Needs: []plan.Grant{plan.GrantDelete}}
+	queue := plan.Item{ID: "Jobs", Removal: true, Action: action.Delete, Needs: []plan.Approval{plan.ApprovalDelete}}
 	return &Draft{Verb: Deploy, Plan: &plan.Plan{Items: []plan.Item{queue}}}
 }
 
@@ -41,7 +41,7 @@ func TestAPassMayDoOnlyWhatItsPhaseAllows(t *testing.T) {
 		"drops the item":        {func(p *plan.Plan, _ *plan.Item) { p.Items = nil }, []Phase{PhaseBlock}},
 		"adds an edge":          {func(_ *plan.Plan, it *plan.Item) { it.After = []string{"Api"} }, []Phase{PhaseBlock, PhaseOrder}},
 		"groups":                {func(_ *plan.Plan, it *plan.Item) { it.Group = "Api" }, []Phase{PhaseBlock, PhaseOrder}},
-		"adds an approval":      {func(_ *plan.Plan, it *plan.Item) { it.Need(plan.GrantDataLoss) }, []Phase{PhaseBlock, PhaseRequire}},
+		"adds an approval":      {func(_ *plan.Plan, it *plan.Item) { it.Need(plan.ApprovalDataLoss) }, []Phase{PhaseBlock, PhaseRequire}},
 		"lets --yes approve":    {func(_ *plan.Plan, it *plan.Item) { it.Marks.ImpliedByYes = true }, []Phase{PhaseImply}},
 		"makes a name required": {func(_ *plan.Plan, it *plan.Item) { it.Marks.LosesMembers = true }, approvingPhases},
 		"describes":             {func(_ *plan.Plan, it *plan.Item) { it.Construct = "App/Jobs" }, phases},

@@ -91,7 +91,7 @@ func (p *provider) deleteFailed(ctx context.Context, key resource.Key, e *resour
 		e.Executed = resource.No
 		e.Err = words.RepositoryHasImages.With()
 		e.Final = true
-	case p.schema.FreedLate && heldByService().MatchString(e.Err.Error()):
+	case p.schema.FreedLate && usedByService().MatchString(e.Err.Error()):
 		e.Kind = resource.InUse
 		e.Executed = resource.No
 	case occupied().MatchString(e.Err.Error()):
@@ -106,8 +106,8 @@ func (p *provider) deleteFailed(ctx context.Context, key resource.Key, e *resour
 // Any refused delete is repeated for a while after the run has deleted one of the object's users. These patterns are for
 // the users that no reference shows.
 var (
-	// heldByService matches the refusals of the types in freedLate.
-	heldByService = lazy.Regexp(`(?i)DependencyViolation|\bin use\b|has (a )?dependen|has some mapped public address`)
+	// usedByService matches the refusals of the types in freedLate.
+	usedByService = lazy.Regexp(`(?i)DependencyViolation|\bin use\b|has (a )?dependen|has some mapped public address`)
 	// occupied matches a target group that ECS has written into a listener rule, and a cluster that Redshift works on.
 	occupied = lazy.Regexp(`(?i)\bin use\b|operation running on the cluster`)
 )

@@ -192,9 +192,9 @@ var inNetwork = []string{"AWS::EC2::Instance", "AWS::EC2::NatGateway", "AWS::EC2
 // withGroupRules are the types whose rules can name a security group.
 var withGroupRules = []string{"AWS::EC2::SecurityGroup", "AWS::EC2::SecurityGroupEgress", "AWS::EC2::SecurityGroupIngress"}
 
-// heldBy lists the types and services whose objects make a delete fail as "in use", or are deleted along with it.
+// blockingUsers lists the types and services whose objects make a delete fail as "in use", or are deleted along with it.
 // The source is each delete operation in the service's API reference.
-var heldBy = map[string][]string{
+var blockingUsers = map[string][]string{
 	"AWS::ApiGateway::Resource":                 {"AWS::ApiGateway::Method", "AWS::ApiGateway::Resource"},
 	"AWS::AutoScaling::LaunchConfiguration":     {"AWS::AutoScaling::AutoScalingGroup"},
 	"AWS::Batch::ComputeEnvironment":            {"AWS::Batch::JobQueue"},

@@ -27,7 +27,7 @@ func TestExclusivesNameRealParams(t *testing.T) {
 }
 
 func TestHoldersAreRealTypes(t *testing.T) {
-	for typ, holders := range heldBy {
+	for typ, holders := range blockingUsers {
 		for _, name := range slices.Concat(holders, []string{typ}) {
 			isService := strings.Count(name, "::") == 1
 			if _, ok := registry.Lookup(name); !ok && !isService {

@@ -66,9 +66,9 @@ func (b autoDelete) Read(ctx context.Context, key resource.Key) (*resource.Obser
 		return nil
 	})
 	o.Obstacles = nil
-	o.Holds = words.Plural(objects, "object", "objects")
+	o.Contents = words.Plural(objects, "object", "objects")
 	if err != nil {
-		o.Holds = "at least " + o.Holds
+		o.Contents = "at least " + o.Contents
 	}
 	return o, nil
 }
@@ -84,8 +84,8 @@ func (b autoDelete) Unmake(d resource.Delete, o *resource.Observation) ([]resour
 		return calls, nil
 	}
 	if !d.Throwaway && !mayEmpty(d.Recorded) {
-		if o.Holds != "" {
-			err = fmt.Errorf("the bucket has %s, and the template did not set its tag %s. Empty it first", o.Holds, autoDeleteTag)
+		if o.Contents != "" {
+			err = fmt.Errorf("the bucket has %s, and the template did not set its tag %s. Empty it first", o.Contents, autoDeleteTag)
 		}
 		return calls, err
 	}

@@ -41,8 +41,8 @@ func TestABucketIsEmptiedOverSeveralPages(t *testing.T) {
 	empty := func(during context.Context, consent bool, holds string) error {
 		t.Helper()
 		o, err := p.Read(resource.Needing(ctx, resource.Need{Param: resource.NeedOf(ctx).Param, Obstacles: true}), key)
-		if must(t, err); o.Holds != holds {
-			t.Fatalf("the bucket has %q, want %q", o.Holds, holds)
+		if must(t, err); o.Contents != holds {
+			t.Fatalf("the bucket has %q, want %q", o.Contents, holds)
 		}
 		calls, err := p.Unmake(resource.Delete{Key: key, Recorded: o.Params, Consent: consent}, o)
 		must(t, err)

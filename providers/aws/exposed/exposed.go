@@ -52,7 +52,7 @@ func policyPaths(fields []resource.Field, prefix string, depth int) []string {
 	for i := range fields {
 		f := &fields[i]
 		switch {
-		case mayHoldPolicy(f):
+		case mayContainPolicy(f):
 			paths = append(paths, prefix+f.Name)
 		case depth > 1:
 			paths = append(paths, policyPaths(f.Nested(), prefix+f.Name+".", depth-1)...)
@@ -61,8 +61,8 @@ func policyPaths(fields []resource.Field, prefix string, depth int) []string {
 	return paths
 }
 
-// mayHoldPolicy reports whether a property is named like a policy, and is neither a reference to one nor a switch.
-func mayHoldPolicy(f *resource.Field) bool {
+// mayContainPolicy reports whether a property is named like a policy, and is neither a reference to one nor a switch.
+func mayContainPolicy(f *resource.Field) bool {
 	refersToOne := slices.ContainsFunc([]string{"Name", "Names", "Arn", "Arns", "ARN", "Id", "Type"}, func(end string) bool {
 		return strings.HasSuffix(f.Name, end)
 	})

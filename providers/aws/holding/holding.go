@@ -57,7 +57,7 @@ func Count(ctx context.Context, s *session.Session, typ, physical string) resour
 	}
 	h, err := c.count(ctx, s, physical)
 	if err != nil {
-		h = resource.DataCount{State: resource.HoldsUnknown, Why: err.Error()}
+		h = resource.DataCount{State: resource.ContentsUnknown, Why: err.Error()}
 	}
 	h.Unit = cmp.Or(h.Unit, c.unit)
 	hasNoMessage := typ == queueType && err == nil && h.Count == 0
@@ -79,12 +79,12 @@ func call(ctx context.Context, c *api.Client, operation string, members value.Ma
 
 // ofPage returns the holding for the first page of a list. Even an empty page proves nothing if another follows.
 func ofPage(entries int, hasMore bool) resource.DataCount {
-	h := resource.DataCount{State: resource.HoldsData, Count: int64(entries)}
+	h := resource.DataCount{State: resource.ContainsData, Count: int64(entries)}
 	switch {
 	case hasMore:
 		h.Precision = resource.LowerBound
 	case entries == 0:
-		h.State = resource.HoldsNothing
+		h.State = resource.ContainsNothing
 	}
 	return h
 }
@@ -150,7 +150,7 @@ func countItems(ctx context.Context, s *session.Session, name string) (resource.
 	}
 	table := described["Table"].Fields()
 	if estimate, _ := table["ItemCount"].Int(); estimate > 0 {
-		return resource.DataCount{State: resource.HoldsData, Count: estimate, Precision: resource.Estimated}, nil
+		return resource.DataCount{State: resource.ContainsData, Count: estimate, Precision: resource.Estimated}, nil
 	}
 	request = request.With("Select", value.Of("COUNT")).With("ConsistentRead", value.Of(true)).With("Limit", value.Of(scanLimit))
 	page, err := call(ctx, client, "Scan", request, "Count")
@@ -164,7 +164,7 @@ func countItems(ctx context.Context, s *session.Session, name string) (resource.
 	h := ofPage(int(items), !wire.Empty(page["LastEvaluatedKey"]))
 	isElsewhere := func(replica value.Value) bool { return replica.Fields().Text("RegionName") != s.Region() }
 	if h.IsEmpty() && slices.ContainsFunc(table["Replicas"].Items(), isElsewhere) {
-		return resource.DataCount{}, words.ReplicaMayHoldItems.With()
+		return resource.DataCount{}, words.ReplicaMayHaveItems.With()
 	}
 	return h, nil
 }
@@ -196,5 +196,5 @@ func countImages(ctx context.Context, s *session.Session, repository string) (re
 func countMessages(ctx context.Context, s *session.Session, url string) (resource.DataCount, error) {
 	request := value.Map{"QueueUrl": value.Of(url), "AttributeNames": value.Of(wire.MessageCounts())}
 	response, err := call(ctx, api.Open(s, native.Types[queueType].Service), "GetQueueAttributes", request, "Attributes")
-	return resource.DataCount{State: resource.HoldsData, Count: wire.Messages(response["Attributes"].Fields()), Precision: resource.Estimated}, err
+	return resource.DataCount{State: resource.ContainsData, Count: wire.Messages(response["Attributes"].Fields()), Precision: resource.Estimated}, err
 }

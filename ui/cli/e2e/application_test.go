@@ -60,10 +60,10 @@ func planPage(w *world, a *app.App, parameters ...string) *prepare.Change {
 	return c
 }
 
-func approveOrdinary(c *prepare.Change) []plan.Approval {
-	g := plan.Grants{}
-	g.GiveAll(c.Plan, plan.GrantChange)
-	return g.Approvals(c.Plan)
+func approveOrdinary(c *prepare.Change) []plan.ApprovedItem {
+	given := plan.Approvals{}
+	given.GiveAll(c.Plan, plan.ApprovalChange)
+	return given.Items(c.Plan)
 }
 
 func TestAStackIsPlannedAsItWasDeployed(t *testing.T) {
@@ -175,7 +175,7 @@ func TestTicksOutliveTheProcessAndBelongToOneUser(t *testing.T) {
 func TestThePrintedCommandAppliesTheSameItems(t *testing.T) {
 	w, a, _ := deployedPage(t, "--only", "Page")
 	c := planPage(w, a, "Text=new")
-	page := slices.DeleteFunc(approveOrdinary(c), func(one plan.Approval) bool { return one.ID != "Page" })
+	page := slices.DeleteFunc(approveOrdinary(c), func(one plan.ApprovedItem) bool { return one.ID != "Page" })
 	r := w.startAs("sh", "-c", a.Repair.ApplyCommand(c, page)).result()
 	if got, _ := os.ReadFile(w.path("page")); r.code != 0 || string(got) != "new" || exists(w.path("other")) {
 		t.Errorf("the page has %q after %+v", got, r)

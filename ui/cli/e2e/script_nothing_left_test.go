@@ -94,7 +94,7 @@ func (d *watchedDeploy) workspace() *workspace.Workspace {
 func (d *watchedDeploy) readRuns(ws *workspace.Workspace) (runs []record.Run, plans []*plan.Plan, err error) {
 	plans, err = workspace.Read(context.Background(), ws, func(v record.View) (plans []*plan.Plan, _ error) {
 		all, err := runsOfAllStacks(v)
-		runs = lists.Filter(all, func(e record.Run) bool { return e.Verb == record.VerbDeploy && !e.Began.Before(d.began) })
+		runs = lists.Filter(all, func(run record.Run) bool { return run.Verb == record.VerbDeploy && !run.Began.Before(d.began) })
 		if err != nil || (len(runs) == len(all) && !d.script.checksFirstDeploy) {
 			return nil, record.SkipDamaged(err)
 		}

@@ -83,19 +83,19 @@ func plannedClass(it *plan.Item, changes []Change, account string) Class {
 		return Unchanged
 	case it.Action == action.Blocked:
 		return Blocked
-	case it.LeavesData, slices.Contains(it.Needs, plan.GrantDataLoss):
+	case it.LeavesData, slices.Contains(it.Needs, plan.ApprovalDataLoss):
 		return LosesData
 	case it.IsHeld(): // Under another heading, such as OPENS ACCESS, it would pass for a part of the user's own edit.
 		return Held
 	case isRoutineRemoval(it):
 		return routineClass(it, changes, account)
-	case it.Action == action.Replace || slices.Contains(it.Needs, plan.GrantReplace) || slices.Contains(it.Needs, plan.GrantDelete):
+	case it.Action == action.Replace || slices.Contains(it.Needs, plan.ApprovalReplace) || slices.Contains(it.Needs, plan.ApprovalDelete):
 		return Deletes
-	case slices.Contains(it.Needs, plan.GrantDeleteFirst): // A create that needs the place of a removed resource.
+	case slices.Contains(it.Needs, plan.ApprovalDeleteFirst): // A create that needs the place of a removed resource.
 		return Deletes
-	case slices.Contains(it.Needs, plan.GrantUnguarded):
+	case slices.Contains(it.Needs, plan.ApprovalUnguarded):
 		return Unguarded
-	case slices.Contains(it.Needs, plan.GrantOverwrite):
+	case slices.Contains(it.Needs, plan.ApprovalOverwrite):
 		return UndoesDrift
 	case !it.NeedsOnlyYes() && (it.Action == action.Reclaim || it.ReclaimsRetained):
 		return Reclaims

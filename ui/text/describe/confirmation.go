@@ -34,7 +34,7 @@ func SharedWord(n int, typ string) string { return strings.ReplaceAll(Nouns(n, t
 // groups. For example, one edit shortens the retention of six log groups. A delete of any other data is in no group.
 func SharedLosses(items []*plan.Item) [][]*plan.Item {
 	mayShare := func(it *plan.Item) bool {
-		isPlainUpdate := it.Action == action.Update && !slices.Contains(it.Needs, plan.GrantReplace)
+		isPlainUpdate := it.Action == action.Update && !slices.Contains(it.Needs, plan.ApprovalReplace)
 		return it.NeedsNameOnlyForData() && (isPlainUpdate || it.DeletesLogs())
 	}
 	groups := lists.GroupBy(lists.Filter(items, mayShare), lossKey)

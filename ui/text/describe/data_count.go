@@ -19,7 +19,7 @@ func DataCount(h resource.DataCount, now time.Time) string {
 		return ""
 	case h.IsEmpty():
 		return "empty"
-	case h.State == resource.HoldsUnknown, h.Count == 0 && h.Precision == resource.LowerBound:
+	case h.State == resource.ContentsUnknown, h.Count == 0 && h.Precision == resource.LowerBound:
 		return "may hold " + h.Unit + "s"
 	}
 	unit := h.Unit
@@ -39,7 +39,7 @@ func Contents(h resource.DataCount, data string, now time.Time) string {
 	switch {
 	case h.State == "":
 		return "may hold " + ownData(data)
-	case h.State == resource.HoldsUnknown:
+	case h.State == resource.ContentsUnknown:
 		return "may hold " + ownData(data) + " (count failed)"
 	case h.IsEmpty():
 		return "empty for now"
@@ -76,7 +76,7 @@ func (e *Entry) WithContents(text string, holdsOf func(*Entry) resource.DataCoun
 func DataCountInFull(h resource.DataCount, now time.Time) string {
 	text := DataCount(h, now)
 	switch {
-	case h.State == resource.HoldsUnknown:
+	case h.State == resource.ContentsUnknown:
 		return "unknown: " + h.Why
 	case h.Count == 0 && h.Precision == resource.Estimated:
 		return text + "; AWS's count lags, so there may be some"

@@ -17,26 +17,26 @@ import (
 // This file words how a stored run (a record.Run) has ended, for the history and for status. Start at Ended. A
 // change is "left out" if it was not approved. The stored counts include such a change among the blocked ones.
 
-func count(e *record.Run, r event.Result) int { return e.Counts[string(r)] }
+func count(run *record.Run, r event.Result) int { return run.Counts[string(r)] }
 
 // Failed reports whether a run failed. Its exit code alone does not tell, because "blocked" outranks "failed".
-func Failed(e *record.Run) bool {
-	failedAndBlocked := e.Exit == deploy.ExitBlocked && count(e, event.Failed) > 0
-	return e.Exit == deploy.ExitError || failedAndBlocked
+func Failed(run *record.Run) bool {
+	failedAndBlocked := run.Exit == deploy.ExitBlocked && count(run, event.Failed) > 0
+	return run.Exit == deploy.ExitError || failedAndBlocked
 }
 
 // Partial reports whether a run stopped short only because some changes were not approved.
-func Partial(e *record.Run) bool {
-	if e.Exit != deploy.ExitBlocked || Failed(e) {
+func Partial(run *record.Run) bool {
+	if run.Exit != deploy.ExitBlocked || Failed(run) {
 		return false
 	}
-	return e.LeftOut > 0 && e.LeftOut == count(e, event.Blocked)+count(e, event.Stale)
+	return run.LeftOut > 0 && run.LeftOut == count(run, event.Blocked)+count(run, event.Stale)
 }
 
 // onlyDroppedRecords reports whether a finished destroy has kept every object, as the end of a trial does.
-func onlyDroppedRecords(e *record.Run) bool {
-	isFinishedDestroy := e.Verb == record.VerbDestroy && e.Exit == deploy.ExitDone
-	return isFinishedDestroy && count(e, event.Kept) > 0 && count(e, event.Done) == 0
+func onlyDroppedRecords(run *record.Run) bool {
+	isFinishedDestroy := run.Verb == record.VerbDestroy && run.Exit == deploy.ExitDone
+	return isFinishedDestroy && count(run, event.Kept) > 0 && count(run, event.Done) == 0
 }
 
 const nothingDeleted = "nothing deleted"
@@ -59,67 +59,67 @@ const BadStillLive = "bad, still live"
 const OutputFailed = "live, output failed"
 
 // Ended is Ending for a stored run.
-func Ended(e *record.Run) string {
+func Ended(run *record.Run) string {
 	switch {
-	case e.Ended.IsZero():
+	case run.Ended.IsZero():
 		return "did not finish"
-	case e.OutputsFailed:
+	case run.OutputsFailed:
 		return OutputFailed
-	case e.CleanUpLeft && e.Exit == deploy.ExitError:
+	case run.CleanUpLeft && run.Exit == deploy.ExitError:
 		return "live, clean-up failed"
-	case e.CleanUpLeft && e.Exit == deploy.ExitBlocked:
+	case run.CleanUpLeft && run.Exit == deploy.ExitBlocked:
 		return "live, clean-up left"
-	case Failed(e):
-		return Ending(e.Verb, deploy.ExitError)
-	case Partial(e) && e.Refused:
+	case Failed(run):
+		return Ending(run.Verb, deploy.ExitError)
+	case Partial(run) && run.Refused:
 		return "not approved"
-	case Partial(e):
+	case Partial(run):
 		return "done in part"
-	case e.Refused && len(e.Counts) == 0: // It ended before its first resource, for example because its plan was stale.
+	case run.Refused && len(run.Counts) == 0: // It ended before its first resource, for example because its plan was stale.
 		return "blocked"
-	case onlyDroppedRecords(e):
+	case onlyDroppedRecords(run):
 		return nothingDeleted
 	}
-	return Ending(Verb(e), e.Exit)
+	return Ending(Verb(run), run.Exit)
 }
 
 // RunCounts is Counts for a stored run. It tells what was left out from what was blocked.
-func RunCounts(e *record.Run) string {
-	if e.LeftOut == 0 || e.Counts == nil {
-		return Counts(e.Counts)
+func RunCounts(run *record.Run) string {
+	if run.LeftOut == 0 || run.Counts == nil {
+		return Counts(run.Counts)
 	}
-	counts := maps.Clone(e.Counts)
-	counts[string(event.Blocked)] -= e.LeftOut
-	return words.Join(", ", Counts(counts), fmt.Sprint(e.LeftOut, " left out"))
+	counts := maps.Clone(run.Counts)
+	counts[string(event.Blocked)] -= run.LeftOut
+	return words.Join(", ", Counts(counts), fmt.Sprint(run.LeftOut, " left out"))
 }
 
 // Unfinished says why a destroy or rollback still has resources to delete. resources is how many the stack has now.
 // That is the count to show for a destroy, because a clean-up may have deleted some since.
-func Unfinished(e *record.Run, resources int) string {
-	if !Partial(e) {
-		return e.Verb + " " + Ended(e)
+func Unfinished(run *record.Run, resources int) string {
+	if !Partial(run) {
+		return run.Verb + " " + Ended(run)
 	}
-	if e.Verb != record.VerbDestroy {
-		resources = e.LeftOut + count(e, event.Skipped)
+	if run.Verb != record.VerbDestroy {
+		resources = run.LeftOut + count(run, event.Skipped)
 	}
-	return e.Verb + " left " + words.Count(resources, "resource")
+	return run.Verb + " left " + words.Count(resources, "resource")
 }
 
 // Gaps says what is no longer known of a past run, or "".
-func Gaps(e *record.Run, past *stackinfo.Past) string {
+func Gaps(run *record.Run, past *stackinfo.Past) string {
 	var gaps []string
 	if past.Retold && len(past.Steps) > 0 {
 		gaps = append(gaps, "This machine has no recording of the run. The times shown come from the run's journal.")
 	}
-	if past.Plan == nil && e.Plan != "" {
+	if past.Plan == nil && run.Plan != "" {
 		gaps = append(gaps, "The store no longer keeps its plan, which had the old and new values.")
 	}
 	return strings.Join(gaps, " ")
 }
 
 // Commit names the git commit of a run, or is "". The row has a * if the work tree had changes.
-func Commit(e *record.Run) Text {
-	git := e.Basis.Git
+func Commit(run *record.Run) Text {
+	git := run.Basis.Git
 	if git.Dirty {
 		return Text{git.Short(), git.Commit + ", with changes that were not committed"}
 	}

@@ -25,7 +25,7 @@ func Loss(it *plan.Item) Text {
 	switch {
 	case it.LeavesData: // The data stays in a retained resource, and the new resource starts empty.
 		return Text{row, what}
-	case !slices.Contains(it.Needs, plan.GrantDataLoss): // The loss is not data, but an API's URL, for example.
+	case !slices.Contains(it.Needs, plan.ApprovalDataLoss): // The loss is not data, but an API's URL, for example.
 		return Text{row, deed(it) + " It loses " + what + ". Any client that still uses it gets an error."}
 	case it.Action == action.Delete:
 		return Text{row, "Deletes " + subject(it) + " with " + what + ". This cannot be undone."}
@@ -35,7 +35,7 @@ func Loss(it *plan.Item) Text {
 		return Text{row, "Deletes " + subject(it) + " with " + what + ", then creates " + newOne(it) + "."}
 	case it.Action == action.Replace:
 		return Text{row, "Creates " + newOne(it) + ", then deletes " + subject(it) + " with " + what + "."}
-	case slices.Contains(it.Needs, plan.GrantReplace): // An update that may turn into a replacement.
+	case slices.Contains(it.Needs, plan.ApprovalReplace): // An update that may turn into a replacement.
 		return Text{row, "A replacement deletes " + subject(it) + " with " + what + "."}
 	}
 	return Text{row, "Changing " + subject(it) + " deletes " + what + ". This cannot be undone."}

@@ -28,7 +28,7 @@ func parse(t *testing.T, text string) value.Value {
 }
 
 func update(path value.Path, old, new value.Value) plan.Item {
-	return plan.Item{ID: "A", Type: "AWS::IAM::Role", Action: action.Update, Status: record.Created, Needs: []plan.Grant{plan.GrantChange},
+	return plan.Item{ID: "A", Type: "AWS::IAM::Role", Action: action.Update, Status: record.Created, Needs: []plan.Approval{plan.ApprovalChange},
 		Fields: []diff.Field{{Path: path, Verdict: diff.Differs, Recorded: old, Observed: old, Desired: new}}}
 }
 
@@ -85,7 +85,7 @@ func TestDriftIsNamedOnlyWhereItIsCertain(t *testing.T) {
 func TestRowsAndSentencesStartWithTheLoss(t *testing.T) {
 	it := update("KeySchema[0].AttributeName", value.Of("id"), value.Of("sku"))
 	it.Type, it.Old, it.Action, it.Order, it.Cause = "AWS::DynamoDB::Table", "stock", action.Replace, plan.DeleteFirst, []value.Path{"KeySchema"}
-	it.Needs, it.Loss, it.Lost = []plan.Grant{plan.GrantDataLoss}, "items", words.Messages{words.LosesCountedData.With("items", 12)}
+	it.Needs, it.Loss, it.Lost = []plan.Approval{plan.ApprovalDataLoss}, "items", words.Messages{words.LosesCountedData.With("items", 12)}
 	if got := itemRow(&it); got != "loses all items (about 12): key id → sku" {
 		t.Error(got)
 	}
@@ -100,7 +100,7 @@ func TestRowsAndSentencesStartWithTheLoss(t *testing.T) {
 func TestOnlyEqualHarmlessChangesShareARow(t *testing.T) {
 	code := func(last string) plan.Item { return update("Code", value.Of("a\nb"), value.Of("a\n"+last)) }
 	loss := code("c")
-	loss.Needs = []plan.Grant{plan.GrantDataLoss}
+	loss.Needs = []plan.Approval{plan.ApprovalDataLoss}
 	items := []plan.Item{code("c"), code("d"), loss, code("c"), loss, code("c"), code("d")}
 	for i, size := range []int{1, 1, 1, 1, 2} {
 		name := fmt.Sprint("n", i)

@@ -66,9 +66,9 @@ func purposeAsPlanned(it *plan.Item) Purpose {
 	switch {
 	case it.Action == action.Retain:
 		return ToLetGo
-	case it.Action == action.Replace, it.Action == action.Update && slices.Contains(it.Needs, plan.GrantReplace):
+	case it.Action == action.Replace, it.Action == action.Update && slices.Contains(it.Needs, plan.ApprovalReplace):
 		return ToReplace
-	case it.Action == action.Delete, slices.Contains(it.Needs, plan.GrantDataLoss):
+	case it.Action == action.Delete, slices.Contains(it.Needs, plan.ApprovalDataLoss):
 		return ToDelete
 	case it.Action == action.Create:
 		return ToCreate

@@ -48,9 +48,9 @@ func TellRelease(of stackinfo.Release) *Release {
 	// A later test overrides an earlier one: a run without an end is worse than a failed run, which is worse than any
 	// other that stopped short.
 	for _, says := range []func(record.Run) bool{
-		func(e record.Run) bool { return e.Exit != deploy.ExitDone },
-		func(e record.Run) bool { return Failed(&e) },
-		func(e record.Run) bool { return e.Ended.IsZero() },
+		func(run record.Run) bool { return run.Exit != deploy.ExitDone },
+		func(run record.Run) bool { return Failed(&run) },
+		func(run record.Run) bool { return run.Ended.IsZero() },
 	} {
 		if i := slices.IndexFunc(of.Runs, says); i >= 0 {
 			r.Worst = &of.Runs[i]
@@ -185,7 +185,7 @@ func (r *Release) unsentItems() (unsent map[*plan.Item]bool, isComplete bool) {
 	unsent = map[*plan.Item]bool{}
 	isComplete = true
 	for _, step := range r.Plans {
-		i := slices.IndexFunc(r.Runs, func(e record.Run) bool { return e.Stack == step.Plan.Stack })
+		i := slices.IndexFunc(r.Runs, func(run record.Run) bool { return run.Stack == step.Plan.Stack })
 		if i < 0 {
 			return unsent, false
 		}
@@ -211,7 +211,7 @@ func (r *Release) unsentItems() (unsent map[*plan.Item]bool, isComplete bool) {
 // RunIDs names each run with its stack: "Api e-3351e108, Workers e-bb6fe1ab; recovery: Api e-1c0ffee1".
 func (r *Release) RunIDs() string {
 	list := func(runs []record.Run) string {
-		return strings.Join(lists.Map(runs, func(e record.Run) string { return e.Stack.Name + " " + e.ID }), ", ")
+		return strings.Join(lists.Map(runs, func(run record.Run) string { return run.Stack.Name + " " + run.ID }), ", ")
 	}
 	if len(r.Recoveries) == 0 {
 		return list(r.Runs)

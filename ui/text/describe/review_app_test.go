@@ -22,9 +22,9 @@ func construct(path, typ string, a action.Kind, dependsOn ...string) plan.Item {
 	}
 	switch a {
 	case action.Create, action.Update:
-		it.Needs = []plan.Grant{plan.GrantChange}
+		it.Needs = []plan.Approval{plan.ApprovalChange}
 	case action.Delete:
-		it.Needs = []plan.Grant{plan.GrantDelete}
+		it.Needs = []plan.Approval{plan.ApprovalDelete}
 		it.Removal = true
 	}
 	return it
@@ -77,7 +77,7 @@ func rowsOf(r *Review) (rows []string) {
 
 func TestRiskOrdersTheWholeAppAndOneEditIsOneRow(t *testing.T) {
 	loss := construct("Carts", "DynamoDB::Table", action.Delete)
-	loss.Needs = append(loss.Needs, plan.GrantDataLoss)
+	loss.Needs = append(loss.Needs, plan.ApprovalDataLoss)
 	loss.Loss = "items"
 	memory := diff.Field{Path: "MemorySize", Verdict: diff.Differs, Desired: value.Of(512), Observed: value.Of(128)}
 	r := appOf(

@@ -38,7 +38,7 @@ func outline(items ...plan.Item) string {
 func TestAConsequenceIsFoldedUnlessItNeedsAttention(t *testing.T) {
 	losing := func(it plan.Item) plan.Item {
 		it.Action = action.Replace
-		it.Needs = []plan.Grant{plan.GrantReplace, plan.GrantDataLoss}
+		it.Needs = []plan.Approval{plan.ApprovalReplace, plan.ApprovalDataLoss}
 		return it
 	}
 	opening := func(it plan.Item, c exposure.Change) plan.Item {
@@ -104,8 +104,8 @@ func TestConstructsMakeNoFoldOfASinglePart(t *testing.T) {
 func TestARowUnderAnotherHeadingStillOpensAccess(t *testing.T) {
 	lifted := []exposure.Change{{Kind: exposure.Statement, Effect: exposure.Wider, Deny: true, Actions: []string{"s3:*"}}}
 	for name, it := range map[string]plan.Item{
-		"a delete":             {Action: action.Delete, Needs: []plan.Grant{plan.GrantDelete}},
-		"a delete with a loss": {Action: action.Delete, Needs: []plan.Grant{plan.GrantDataLoss}, Loss: "items"},
+		"a delete":             {Action: action.Delete, Needs: []plan.Approval{plan.ApprovalDelete}},
+		"a delete with a loss": {Action: action.Delete, Needs: []plan.Approval{plan.ApprovalDataLoss}, Loss: "items"},
 		"a replacement":        {Action: action.Replace},
 	} {
 		it.ID = "Policy"
@@ -126,7 +126,7 @@ func TestARowUnderAnotherHeadingStillOpensAccess(t *testing.T) {
 func TestARowThatOnlyFollowsAnEditIsNotCountedAsOne(t *testing.T) {
 	replaced := edited("B", "A")
 	replaced.Action = action.Replace
-	replaced.Needs = []plan.Grant{plan.GrantReplace}
+	replaced.Needs = []plan.Approval{plan.ApprovalReplace}
 	r := NewReview(Alone(&plan.Plan{Verb: plan.VerbDeploy, Items: []plan.Item{edited("A"), replaced, edited("C", "NotSelected")}}))
 	if got, want := r.Size.String(), "2 edits, 3 resources"; got != want || len(r.Edits()) != 3 {
 		t.Errorf("%q in %d rows, want %q in 3", got, len(r.Edits()), want)
@@ -138,11 +138,11 @@ func TestARowThatOnlyFollowsAnEditIsNotCountedAsOne(t *testing.T) {
 
 func TestAChangeOfDependenciesAloneIsFoldedUnderWhatComesOrGoes(t *testing.T) {
 	function := plan.Item{ID: "Fn", DependsOn: []string{"Policy"}}
-	function.Act(action.Update, plan.GrantChange, words.NotedOnly.With(words.ItsDependencies.With()))
+	function.Act(action.Update, plan.ApprovalChange, words.NotedOnly.With(words.ItsDependencies.With()))
 	for want, policy := range map[string]plan.Item{
 		"ORDINARY: Policy (Fn)": {ID: "Policy", Action: action.Create},
 		"DELETES OR REPLACES: Policy (Fn)": {ID: "Policy", Action: action.Delete, Removal: true, DependsOn: []string{"Fn"},
-			Needs: []plan.Grant{plan.GrantDelete}},
+			Needs: []plan.Approval{plan.ApprovalDelete}},
 	} {
 		if got := outline(policy, function); got != want {
 			t.Errorf("%q, want %q", got, want)
@@ -154,13 +154,13 @@ func TestARowThatSendsNothingHidesNoRequest(t *testing.T) {
 	alias := edited("Alias", "Fn")
 	alias.Type = "AWS::Lambda::Alias"
 	function := plan.Item{ID: "Fn"}
-	function.Act(action.Update, plan.GrantChange, words.FinishesOnly.With())
+	function.Act(action.Update, plan.ApprovalChange, words.FinishesOnly.With())
 	rows := NewReview(Alone(&plan.Plan{Verb: plan.VerbDeploy, Items: []plan.Item{function, alias}})).Edits()
 	if got, want := rows[0].Change, "still to do: 1 alias"; got != want {
 		t.Errorf("%q, want %q", got, want)
 	}
 
-	function.Act(action.Update, plan.GrantChange, words.NotedOnly.With("DeletionPolicy from none to Retain"))
+	function.Act(action.Update, plan.ApprovalChange, words.NotedOnly.With("DeletionPolicy from none to Retain"))
 	if got := outline(function, alias); strings.Contains(got, "(Alias)") {
 		t.Errorf("the alias is folded: %s", got)
 	}

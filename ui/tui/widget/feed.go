@@ -13,8 +13,8 @@ func (p *Pager) Feed(lines Text, top int) {
 	p.found = top
 }
 
-// Held reports whether the user has taken a feed away from its end.
-func (p *Pager) Held() bool { return p.isHeld }
+// IsScrolledBack reports whether the user has taken a feed away from its end.
+func (p *Pager) IsScrolledBack() bool { return p.isHeld }
 
 // Release returns a feed to its end.
 func (p *Pager) Release() { p.isHeld = false }

@@ -143,7 +143,7 @@ func queueFromAPI(answer value.Map) value.Map {
 // countMessages notes how many messages the queue holds, for the warning before a delete.
 func countMessages(o *resource.Observation, answer value.Map) {
 	if n := wire.Messages(answer["Attributes"].Fields()); n > 0 { // A count of zero may be older than the first message.
-		o.Holds = strconv.FormatInt(n, 10)
+		o.Contents = strconv.FormatInt(n, 10)
 	}
 }
 

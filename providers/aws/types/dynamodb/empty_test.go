@@ -103,8 +103,8 @@ func TestHowMuchATableHoldsIsSaidWhereItWasCounted(t *testing.T) {
 		if err != nil {
 			t.Fatalf("read: %v", err)
 		}
-		if o.Holds != want {
-			t.Errorf("%s items: it holds %q, want %q", items, o.Holds, want)
+		if o.Contents != want {
+			t.Errorf("%s items: it holds %q, want %q", items, o.Contents, want)
 		}
 	}
 }

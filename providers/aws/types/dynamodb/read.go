@@ -226,6 +226,6 @@ func backfillingIndex(answer value.Map) string {
 // countItems notes how many items the table holds, for the warning before a delete.
 func countItems(o *resource.Observation, answer value.Map) {
 	if n, _ := answer["ItemCount"].Int(); n != 0 { // a count of zero may be older than the first item
-		o.Holds = answer.Text("ItemCount")
+		o.Contents = answer.Text("ItemCount")
 	}
 }

@@ -63,7 +63,7 @@ func readAssociation(param, filterName, member string) native.Op {
 		Members: func(m value.Map) value.Map { return filtered(filter(filterName, m.Text(param))) },
 		Pick: func(answer, at value.Map) value.Map {
 			for _, table := range objects(answer[routeTables.set]) {
-				found := native.First(table["associationSet"], func(a value.Map) bool { return a.Text(member) == at.Text(param) && holdsSubnet(a) })
+				found := native.First(table["associationSet"], func(a value.Map) bool { return a.Text(member) == at.Text(param) && isOfSubnet(a) })
 				if found != nil {
 					return value.Map{"Id": found["routeTableAssociationId"], "SubnetId": found["subnetId"], "RouteTableId": table["routeTableId"]}
 				}
@@ -72,8 +72,8 @@ func readAssociation(param, filterName, member string) native.Op {
 		}}
 }
 
-// holdsSubnet tells a subnet's association from that of the main table or a gateway, and from one that has ended.
-func holdsSubnet(association value.Map) bool {
+// isOfSubnet tells a subnet's association from that of the main table or a gateway, and from one that has ended.
+func isOfSubnet(association value.Map) bool {
 	state := association["associationState"].Get("state").Reveal()
 	return association.Text("subnetId") != "" && state != "disassociated" && state != "failed"
 }

@@ -18,9 +18,9 @@ var ec2 = api.Service{ID: "EC2", Host: "ec2", Speaks: api.EC2Query("2016-11-15")
 // networkInterface is one that Lambda made. All functions with its subnet and exactly its security groups share it.
 type networkInterface struct{ id, subnet string }
 
-// Held implements resource.LingeringProvider. Lambda deletes a network interface some minutes after its last function, and with that
+// StillUsed implements resource.LingeringProvider. Lambda deletes a network interface some minutes after its last function, and with that
 // function's role. If the role goes first, the interface stays for good and blocks its subnet and groups.
-func (p *function) Held(ctx context.Context, key resource.Key, params value.Map) (string, error) {
+func (p *function) StillUsed(ctx context.Context, key resource.Key, params value.Map) (string, error) {
 	vpc := params["VpcConfig"]
 	if wire.Empty(vpc.Get("SubnetIds")) || vpc.HasHash() {
 		return "", nil

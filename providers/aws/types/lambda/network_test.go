@@ -36,11 +36,11 @@ func TestADeletedFunctionHoldsOnlyTheInterfacesThatNoOtherUses(t *testing.T) {
 				}
 				providertest.Stranger(t, s.cloud, "lambda", "DeleteFunction", map[string]any{"FunctionName": "orders"})
 
-				if held, err := resource.Held(t.Context(), s.p, orders, ours); err != nil || (held != "") != c.holds {
+				if held, err := resource.StillUsed(t.Context(), s.p, orders, ours); err != nil || (held != "") != c.holds {
 					t.Errorf("right after the delete it holds %q, %v", held, err)
 				}
 				time.Sleep(time.Second)
-				if held, err := resource.Held(t.Context(), s.p, orders, ours); err != nil || held != "" {
+				if held, err := resource.StillUsed(t.Context(), s.p, orders, ours); err != nil || held != "" {
 					t.Errorf("later it holds %q, %v; want nothing", held, err)
 				}
 			})

@@ -55,8 +55,8 @@ func TestHowMuchAGroupHoldsIsSaidWhereItWasCounted(t *testing.T) {
 		if err != nil {
 			t.Fatalf("read: %v", err)
 		}
-		if o.Holds != want {
-			t.Errorf("%s bytes: it holds %q, want %q", bytes, o.Holds, want)
+		if o.Contents != want {
+			t.Errorf("%s bytes: it holds %q, want %q", bytes, o.Contents, want)
 		}
 	}
 }

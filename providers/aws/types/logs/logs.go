@@ -147,7 +147,7 @@ func bareARN(output value.Map) string { return strings.TrimSuffix(output.Text("A
 
 // adjust adds a group's size, and spells its ARN as GetAtt does.
 func adjust(o *resource.Observation, answer value.Map) {
-	o.Holds = size(answer)
+	o.Contents = size(answer)
 	if arn := bareARN(o.Output); arn != "" {
 		o.Output["Arn"] = value.Of(arn + ":*")
 	}

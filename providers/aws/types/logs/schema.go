@@ -28,7 +28,7 @@ func groupSchema() *resource.Schema {
 		Losses:   []resource.Loss{{Param: "RetentionInDays", What: "older log events", When: resource.Shorter}},
 		Window:   10 * time.Second,
 
-		HoldsLogs:        true,
+		ContainsLogs:     true,
 		NamedAfter:       "AWS::Lambda::Function",
 		NamedAfterPrefix: "/aws/lambda/",
 	}

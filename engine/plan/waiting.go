@@ -37,7 +37,9 @@ func (i *Item) BringsNew() bool {
 // DelaysDeletes reports whether the plan's deletes must wait if this item does not run. That holds for a new object,
 // which may be the successor of any deleted resource (S60). It also holds for an unguarded change, because the previous
 // release stays in service and may still use those resources (S78).
-func (i *Item) DelaysDeletes() bool { return i.BringsNew() || slices.Contains(i.Needs, GrantUnguarded) }
+func (i *Item) DelaysDeletes() bool {
+	return i.BringsNew() || slices.Contains(i.Needs, ApprovalUnguarded)
+}
 
 // EarlyDeletes finds the items whose old object is deleted before the final clean-up. It maps each to the item that
 // requires the early delete, which may be the same item. Item.Order is not enough to tell: a subnet that is replaced by
@@ -79,13 +81,13 @@ func (p *Plan) Remover() func(record.Ref) *Item {
 	}
 }
 
-// HeldBack returns the approved items of a deploy that must not run yet, each mapped to the logical ID that it waits
+// Waiting returns the approved items of a deploy that must not run yet, each mapped to the logical ID that it waits
 // for.
 //
 // A blocked or unapproved item holds back its dependents, the rest of its Group, and the resources that exist only to
 // support it. It may also hold back deletes; see DelaysDeletes.
-func (p *Plan) HeldBack(approved func(*Item) bool) map[*Item]string {
-	return p.heldBackBy(p.leftOut(approved), approved)
+func (p *Plan) Waiting(approved func(*Item) bool) map[*Item]string {
+	return p.waitingFor(p.leftOut(approved), approved)
 }
 
 // leftOut returns the changes that are blocked or not approved, in the plan's order.
@@ -93,17 +95,17 @@ func (p *Plan) leftOut(approved func(*Item) bool) []*Item {
 	return lists.Where(p.Items, func(it *Item) bool { return it.Action != action.Noop && !(it.CanRun() && approved(it)) })
 }
 
-func (p *Plan) heldBackBy(leftOut []*Item, approved func(*Item) bool) map[*Item]string {
+func (p *Plan) waitingFor(leftOut []*Item, approved func(*Item) bool) map[*Item]string {
 	runs := func(it *Item) bool { return it.CanRun() && approved(it) }
 	stopped := lists.Filter(leftOut, func(it *Item) bool { return !it.MayStayInPlace() })
 	if len(stopped) == 0 || !p.HasTemplate() {
 		return nil
 	}
-	held := map[*Item]string{}
+	waiting := map[*Item]string{}
 	ties := p.ties()
 	hold := func(it *Item, by string) {
-		if runs(it) && held[it] == "" {
-			held[it] = by
+		if runs(it) && waiting[it] == "" {
+			waiting[it] = by
 			stopped = append(stopped, it)
 		}
 	}
@@ -113,7 +115,7 @@ func (p *Plan) heldBackBy(leftOut []*Item, approved func(*Item) bool) map[*Item]
 		cause := stopped[i]
 		by := cause.ID
 		if cause.PublishesFor() != "" { // No row has its name.
-			by = cmp.Or(held[cause], by)
+			by = cmp.Or(waiting[cause], by)
 		}
 		for _, it := range slices.Concat(ties.waiters[cause], ties.groups[cause.Group]) {
 			if !it.Passes(cause) {
@@ -128,27 +130,27 @@ func (p *Plan) heldBackBy(leftOut []*Item, approved func(*Item) bool) map[*Item]
 			ties.needDeletes = nil
 		}
 	}
-	starts := func(it *Item) bool { return runs(it) && held[it] == "" }
+	starts := func(it *Item) bool { return runs(it) && waiting[it] == "" }
 	if i := slices.IndexFunc(stopped, (*Item).DelaysDeletes); i >= 0 {
 		for _, it := range ties.lastDeletes(starts) {
 			if runs(it) {
-				held[it] = stopped[i].ID
+				waiting[it] = stopped[i].ID
 			}
 		}
 	}
-	ties.holdForRoutes(stopped, starts, held)
+	ties.waitForRoutes(stopped, starts, waiting)
 	// What --yes deletes is superseded only once the other changes that --yes approves are made too. If the user unticks
 	// the rollback of a function, its code may still need the policy that its release has added (S25).
 	implied := lists.Filter(ties.lastDeletes(starts), func(it *Item) bool { return it.Marks.ImpliedByYes && starts(it) })
 	if len(implied) == 0 {
-		return held
+		return waiting
 	}
 	if declined := p.firstDeclined(stopped, approved); declined != nil {
 		for _, it := range implied {
-			held[it] = declined.ID
+			waiting[it] = declined.ID
 		}
 	}
-	return held
+	return waiting
 }
 
 // firstDeclined returns a stopped change that --yes would have made, or nil. A change that would wait anyway does not
@@ -159,7 +161,7 @@ func (p *Plan) firstDeclined(stopped []*Item, approved func(*Item) bool) *Item {
 	if len(unticked) == 0 {
 		return nil
 	}
-	waiting := p.HeldBack(func(it *Item) bool { return approved(it) || isUnticked(it) })
+	waiting := p.Waiting(func(it *Item) bool { return approved(it) || isUnticked(it) })
 	return cmp.Or(lists.Filter(unticked, func(it *Item) bool { return waiting[it] == "" })...)
 }
 
@@ -219,8 +221,8 @@ func (t ties) lastDeletes(starts func(*Item) bool) []*Item {
 	return lists.Filter(t.removals, func(it *Item) bool { return !slices.ContainsFunc(t.deletedFor[it.Ref()], starts) })
 }
 
-// WhyHeld explains why item i is held back. by is the logical ID that HeldBack returned for the item.
-func (p *Plan) WhyHeld(i *Item, by string) words.Message {
+// WhyWaiting explains why item i is held back. by is the logical ID that Waiting returned for the item.
+func (p *Plan) WhyWaiting(i *Item, by string) words.Message {
 	succeeds := slices.ContainsFunc(i.Succeeds, func(ref record.Ref) bool { return ref.ID == by })
 	switch {
 	case i.IsPart() && i.Serves == by:
@@ -244,7 +246,7 @@ func (p *Plan) WhyHeld(i *Item, by string) words.Message {
 	case i.Serves == by:
 		return words.RunOnlyServes.With(by)
 	case i.Group != "" && !slices.Contains(i.RunsAfter(), by):
-		return words.RunHeldWith.With(by)
+		return words.RunWaitsWith.With(by)
 	}
 	return words.RunWaitsFor.With(by)
 }

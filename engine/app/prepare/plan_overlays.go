@@ -13,37 +13,37 @@ import (
 
 // This file restores a stack that no single template describes (S24). For example, a hotfix has deployed only the
 // function Api. A rollback to that hotfix takes Api from the hotfix's stored template, and the queue Jobs from the deploy
-// before it. Each template is bound with its own parameters and lookups. record.Layers says which template describes
+// before it. Each template is bound with its own parameters and lookups. record.Overlays says which template describes
 // which resource, and Graph.Compose joins them.
 
-// storedLayers are the further templates of a StoredTarget.
-type storedLayers struct {
-	record.Layers
+// storedOverlays are the further templates of a StoredTarget.
+type storedOverlays struct {
+	record.Overlays
 	others []*StoredTarget
-	// oldest replaces the layers whose templates are gone.
+	// oldest replaces the overlays whose templates are gone.
 	oldest *StoredTarget
 	// otherIDs has, for each logical ID of a renamed object, all the IDs that it has had in the stack.
 	otherIDs map[string][]string
-	// taken is record.Basis.Layers, once the templates are bound.
+	// taken is record.Basis.Overlays, once the templates are bound.
 	taken map[string]string
 }
 
-// loadLayers loads the templates of some layers. It returns the newest layer that still has its template, which leads to
+// loadOverlays loads the templates of some overlays. It returns the newest overlay that still has its template, which leads to
 // the others.
-func (pl *Planner) loadLayers(ctx context.Context, w *workspace.Stack, runs []record.Run, layers record.Layers) (*StoredTarget, error) {
-	loaded, err := pl.loadRemaining(ctx, w, runs, layers.Runs())
+func (pl *Planner) loadOverlays(ctx context.Context, w *workspace.Stack, runs []record.Run, overlays record.Overlays) (*StoredTarget, error) {
+	loaded, err := pl.loadRemaining(ctx, w, runs, overlays.Runs())
 	if err != nil {
 		return nil, err
 	}
 	s := loaded[0]
-	s.layers = storedLayers{Layers: layers, others: loaded[1:], oldest: loaded[len(loaded)-1]}
+	s.overlays = storedOverlays{Overlays: overlays, others: loaded[1:], oldest: loaded[len(loaded)-1]}
 	if len(loaded) > 1 {
-		s.layers.otherIDs, err = readOtherIDs(ctx, w)
+		s.overlays.otherIDs, err = readOtherIDs(ctx, w)
 	}
 	return s, err
 }
 
-// readOtherIDs returns storedLayers.otherIDs.
+// readOtherIDs returns storedOverlays.otherIDs.
 func readOtherIDs(ctx context.Context, w *workspace.Stack) (map[string][]string, error) {
 	otherIDs := map[string][]string{}
 	err := w.Store.Read(ctx, func(v record.View) error {
@@ -82,30 +82,30 @@ func (pl *Planner) loadRemaining(ctx context.Context, w *workspace.Stack, runs [
 	return loaded, nil
 }
 
-// withLayers returns the target, followed by its other layers.
-func (s *StoredTarget) withLayers() []*StoredTarget {
-	return append([]*StoredTarget{s}, s.layers.others...)
+// withOverlays returns the target, followed by its other overlays.
+func (s *StoredTarget) withOverlays() []*StoredTarget {
+	return append([]*StoredTarget{s}, s.overlays.others...)
 }
 
-// loaded returns the layer of a run, or nil if its template is gone.
+// loaded returns the overlay of a run, or nil if its template is gone.
 func (s *StoredTarget) loaded(run *record.Run) *StoredTarget {
-	return cmp.Or(lists.Filter(s.withLayers(), func(layer *StoredTarget) bool { return layer.Run.ID == run.ID })...)
+	return cmp.Or(lists.Filter(s.withOverlays(), func(overlay *StoredTarget) bool { return overlay.Run.ID == run.ID })...)
 }
 
-// lostLayerOf returns the run whose template describes a resource if that template is gone, and otherwise nil.
-func (s *StoredTarget) lostLayerOf(id string) *record.Run {
-	run := s.layers.OfResource(id)
+// lostOverlayOf returns the run whose template describes a resource if that template is gone, and otherwise nil.
+func (s *StoredTarget) lostOverlayOf(id string) *record.Run {
+	run := s.overlays.OfResource(id)
 	if run == nil || s.loaded(run) != nil {
 		return nil
 	}
 	return run
 }
 
-// composeWith binds each layer of a stored target, and returns the graph that they form together.
-func (s *StoredTarget) composeWith(bind func(layer *StoredTarget) (*template.Graph, error)) (_ *template.Graph, err error) {
+// composeWith binds each overlay of a stored target, and returns the graph that they form together.
+func (s *StoredTarget) composeWith(bind func(overlay *StoredTarget) (*template.Graph, error)) (_ *template.Graph, err error) {
 	graphs := map[*StoredTarget]*template.Graph{}
-	for _, layer := range s.withLayers() {
-		graphs[layer], err = bind(layer)
+	for _, overlay := range s.withOverlays() {
+		graphs[overlay], err = bind(overlay)
 		if err != nil {
 			return nil, err
 		}
@@ -113,7 +113,7 @@ func (s *StoredTarget) composeWith(bind func(layer *StoredTarget) (*template.Gra
 	return s.compose(graphs), nil
 }
 
-// compose joins the layers' graphs, and remembers what it takes from other layers than the target.
+// compose joins the overlays' graphs, and remembers what it takes from other overlays than the target.
 func (s *StoredTarget) compose(graphs map[*StoredTarget]*template.Graph) *template.Graph {
 	taken := map[string]string{}
 	take := func(into map[string]*template.Graph, prefix, name string, run *record.Run) {
@@ -122,24 +122,24 @@ func (s *StoredTarget) compose(graphs map[*StoredTarget]*template.Graph) *templa
 			taken[prefix+name] = ""
 			return
 		}
-		if layer := cmp.Or(s.loaded(run), s.layers.oldest); layer != s {
-			into[name] = graphs[layer]
-			taken[prefix+name] = layer.Run.ID
+		if overlay := cmp.Or(s.loaded(run), s.overlays.oldest); overlay != s {
+			into[name] = graphs[overlay]
+			taken[prefix+name] = overlay.Run.ID
 		}
 	}
 	resources := map[string]*template.Graph{}
 	outputs := map[string]*template.Graph{}
 	for _, g := range graphs {
 		for _, r := range g.Resources {
-			take(resources, "", r.ID, s.layers.OfResource(r.ID))
+			take(resources, "", r.ID, s.overlays.OfResource(r.ID))
 		}
 		for _, o := range g.Outputs {
-			take(outputs, record.OutputPrefix, o.Name, s.layers.OfOutput(o.Name))
+			take(outputs, record.OutputPrefix, o.Name, s.overlays.OfOutput(o.Name))
 		}
 	}
 	if len(taken) == 0 {
 		return graphs[s]
 	}
-	s.layers.taken = taken
-	return graphs[s].Compose(resources, outputs, s.layers.otherIDs)
+	s.overlays.taken = taken
+	return graphs[s].Compose(resources, outputs, s.overlays.otherIDs)
 }

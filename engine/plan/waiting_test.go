@@ -27,7 +27,7 @@ func updateOf(id string, options ...itemOption) Item { return itemOf(id, action.
 func createOf(id string, options ...itemOption) Item { return itemOf(id, action.Create, options...) }
 
 func deleteOf(id string, options ...itemOption) Item {
-	return itemOf(id, action.Delete, append([]itemOption{asRemoval, needing(GrantDelete)}, options...)...)
+	return itemOf(id, action.Delete, append([]itemOption{asRemoval, needing(ApprovalDelete)}, options...)...)
 }
 
 // blockedOf returns the blocked update of a deployed resource.
@@ -37,7 +37,7 @@ func blockedOf(id string, options ...itemOption) Item {
 
 func asRemoval(it *Item) { it.Removal = true }
 
-func needing(g Grant) itemOption { return func(it *Item) { it.Need(g) } }
+func needing(approval Approval) itemOption { return func(it *Item) { it.Need(approval) } }
 
 func withStatus(s record.Status) itemOption { return func(it *Item) { it.Status = s } }
 
@@ -92,7 +92,7 @@ func TestAChangeThatDoesNotRunHoldsBackOnlyWhatNeedsIt(t *testing.T) {
 		"an update that may stay out": {[]Item{blockedOf("Key", withMarks(Marks{MayKeepStream: true})), api}, nil},
 
 		"a delete after an update":           {[]Item{updateOf(unticked), old}, nil},
-		"a delete after an unguarded update": {[]Item{updateOf(unticked, needing(GrantUnguarded)), old}, waits{"Old": unticked}},
+		"a delete after an unguarded update": {[]Item{updateOf(unticked, needing(ApprovalUnguarded)), old}, waits{"Old": unticked}},
 		"a delete after a create":            {[]Item{createOf(unticked), old}, waits{"Old": unticked}},
 		"an unticked delete after a create":  {[]Item{blockedOf("New", withStatus("")), deleteOf(unticked)}, nil},
 		"a delete for a create that runs":    {[]Item{createOf(unticked), createOf("New", deletingFirst("Old")), old}, nil},
@@ -110,18 +110,18 @@ func TestAChangeThatDoesNotRunHoldsBackOnlyWhatNeedsIt(t *testing.T) {
 
 		"an implied delete after an unticked update": {[]Item{updateOf(unticked), implied}, waits{"Implied": unticked}},
 		"an implied delete after a blocked update":   {[]Item{blockedOf("Key"), api, implied}, waits{"Api": "Key"}},
-		"an implied delete after a declined loss":    {[]Item{updateOf(unticked, needing(GrantDataLoss)), implied}, nil},
+		"an implied delete after a declined loss":    {[]Item{updateOf(unticked, needing(ApprovalDataLoss)), implied}, nil},
 		"an implied delete after an unticked one":    {[]Item{deleteOf(unticked, withMarks(implied.Marks)), implied}, nil},
 		"an implied delete that is blocked": {
 			[]Item{updateOf(unticked), blockedOf("Implied", asRemoval, withMarks(implied.Marks))}, nil},
 		"an implied delete after an update that would wait anyway": {
 			[]Item{blockedOf("Key"), updateOf(unticked, dependingOn("Key")), implied}, nil},
 		"an implied delete after an update that would not wait": {
-			[]Item{updateOf("Key", needing(GrantDataLoss)), updateOf(unticked, dependingOn("Key")), implied}, waits{"Implied": unticked}},
+			[]Item{updateOf("Key", needing(ApprovalDataLoss)), updateOf(unticked, dependingOn("Key")), implied}, waits{"Implied": unticked}},
 	} {
 		p := &Plan{Verb: VerbDeploy, Items: c.items}
 		got := waits{}
-		for it, by := range p.HeldBack(func(it *Item) bool { return it.ID != unticked }) {
+		for it, by := range p.Waiting(func(it *Item) bool { return it.ID != unticked }) {
 			got[it.ID] = by
 		}
 		if !maps.Equal(got, c.want) {
@@ -131,8 +131,8 @@ func TestAChangeThatDoesNotRunHoldsBackOnlyWhatNeedsIt(t *testing.T) {
 }
 
 func TestADestroyDelaysNoDeleteForAnUnguardedOne(t *testing.T) {
-	p := &Plan{Verb: VerbDestroy, Items: []Item{deleteOf("Fleet", needing(GrantUnguarded)), deleteOf("Queue")}}
-	if held := p.HeldBack(func(it *Item) bool { return it.ID != "Fleet" }); len(held) > 0 {
+	p := &Plan{Verb: VerbDestroy, Items: []Item{deleteOf("Fleet", needing(ApprovalUnguarded)), deleteOf("Queue")}}
+	if held := p.Waiting(func(it *Item) bool { return it.ID != "Fleet" }); len(held) > 0 {
 		t.Errorf("%v wait", idsOfItems(slices.Collect(maps.Keys(held))))
 	}
 }
@@ -214,10 +214,10 @@ func TestAWaitingItemSaysWhyItWaits(t *testing.T) {
 		"a suspected rename":             {createOf("X", looksRenamed), "Table", words.RunAwaitsRename},
 		"a create for retained data":     {createOf("X", serving("Table")), "Table", words.RunFollowsData},
 		"a supporting update":            {updateOf("X", serving("Table")), "Table", words.RunOnlyServes},
-		"a member of its group":          {updateOf("X", inGroup), "Table", words.RunHeldWith},
+		"a member of its group":          {updateOf("X", inGroup), "Table", words.RunWaitsWith},
 		"a dependent in its group":       {updateOf("X", inGroup, dependingOn("Table")), "Table", words.RunWaitsFor},
 	} {
-		if got := p.WhyHeld(&c.item, c.by); got.Code != c.want {
+		if got := p.WhyWaiting(&c.item, c.by); got.Code != c.want {
 			t.Errorf("%s: got %s, want %s", name, got.Code, c.want)
 		}
 	}

@@ -11,13 +11,13 @@ import (
 
 // This file works out which stored template describes each resource after a partial deploy (S24). For example, a
 // template edits the function Api and the queue Jobs, and is deployed with --only Api. No template now describes the
-// whole stack: Api is as in that run's template, and Jobs is as in the previous one. Each such run is a "layer".
+// whole stack: Api is as in that run's template, and Jobs is as in the previous one. Each such run is an "overlay".
 
 // OutputPrefix precedes an output's name in a list that also has logical IDs. No logical ID has a dot.
 const OutputPrefix = "Outputs."
 
-// Layers says which run's template describes each resource and output of a stack, as one run has left the stack.
-type Layers struct {
+// Overlays says which run's template describes each resource and output of a stack, as one run has left the stack.
+type Overlays struct {
 	// Sent has the logical IDs that each of the Unsummarized runs has written without a problem, by the run's ID.
 	Sent map[string][]string
 
@@ -26,25 +26,25 @@ type Layers struct {
 	base  *Run   // the run before parts, whose template describes all the rest; nil if there is none
 }
 
-// LayersAfter returns the layers of a stack after runs[at]. Only a finished part rests on earlier runs. A run that has
+// OverlaysAfter returns the overlays of a stack after runs[at]. Only a finished part rests on earlier runs. A run that has
 // failed stands for its whole template, because nobody wants to return to half of it.
-func LayersAfter(runs []Run, at int) Layers {
+func OverlaysAfter(runs []Run, at int) Overlays {
 	if !runs[at].IsFinishedPart() {
-		return Layers{runs: runs, base: &runs[at]}
+		return Overlays{runs: runs, base: &runs[at]}
 	}
-	return layersUpTo(runs, at)
+	return overlaysUpTo(runs, at)
 }
 
-// SingleLayer returns the layers in which the template of one run describes everything.
-func SingleLayer(run *Run) Layers {
+// WithoutOverlays returns the overlays in which the template of one run describes everything.
+func WithoutOverlays(run *Run) Overlays {
 	alone := *run
-	alone.Basis.Layers = nil
-	return Layers{base: &alone}
+	alone.Basis.Overlays = nil
+	return Overlays{base: &alone}
 }
 
-// layersUpTo walks back from runs[at] to the last run that left nothing out.
-func layersUpTo(runs []Run, at int) Layers {
-	l := Layers{runs: runs}
+// overlaysUpTo walks back from runs[at] to the last run that left nothing out.
+func overlaysUpTo(runs []Run, at int) Overlays {
+	l := Overlays{runs: runs}
 	undone := map[string]bool{}
 	for i := at; i >= 0 && l.base == nil && !runs[i].EndsStack(); i-- {
 		run := &runs[i]
@@ -62,22 +62,22 @@ func layersUpTo(runs []Run, at int) Layers {
 	return l
 }
 
-// Top returns the run after which the stack had these layers.
-func (l Layers) Top() *Run {
+// Top returns the run after which the stack had these overlays.
+func (l Overlays) Top() *Run {
 	if len(l.parts) == 0 {
 		return l.base
 	}
 	return l.parts[0]
 }
 
-// Unsummarized returns the layers that did not store what they left out, so that only their journal tells.
-func (l Layers) Unsummarized() []*Run {
+// Unsummarized returns the overlays that did not store what they left out, so that only their journal tells.
+func (l Overlays) Unsummarized() []*Run {
 	return lists.Filter(l.parts, func(run *Run) bool { return run.Unapplied == nil })
 }
 
-// HasUnfollowed reports whether a layer has left a resource Unfollowed, and each later one has left that resource out. No
+// HasUnfollowed reports whether an overlay has left a resource Unfollowed, and each later one has left that resource out. No
 // combination of templates describes such a stack.
-func (l Layers) HasUnfollowed() bool {
+func (l Overlays) HasUnfollowed() bool {
 	for i, part := range l.parts {
 		isStillLeft := func(id string) bool {
 			return !slices.ContainsFunc(l.parts[:i], func(later *Run) bool { return !slices.Contains(later.Unapplied, id) })
@@ -91,7 +91,7 @@ func (l Layers) HasUnfollowed() bool {
 
 // OfResource returns the run whose template describes a resource, or says that it does not exist. It returns nil if no
 // run has applied the resource.
-func (l Layers) OfResource(id string) *Run {
+func (l Overlays) OfResource(id string) *Run {
 	for _, run := range l.parts {
 		isApplied := !slices.Contains(run.Unapplied, id)
 		if run.Unapplied == nil {
@@ -106,7 +106,7 @@ func (l Layers) OfResource(id string) *Run {
 
 // OfOutput returns the run whose template gave an output its value, or nil if the stack lacked that output. A partial
 // deploy keeps an output's stored value unless one of its sources changes, so that is the first run with the value.
-func (l Layers) OfOutput(name string) *Run {
+func (l Overlays) OfOutput(name string) *Run {
 	writer := l.Top()
 	if len(l.parts) == 0 || writer.Outputs == nil {
 		return TemplateOf(l.runs, writer, OutputPrefix+name)
@@ -132,14 +132,14 @@ func (l Layers) OfOutput(name string) *Run {
 }
 
 // Runs returns the runs whose templates are needed: Top, and then the others, the newest first.
-func (l Layers) Runs() []*Run {
+func (l Overlays) Runs() []*Run {
 	const anyOther = "" // stands for the resources that no run lists
 	ids := []string{anyOther}
 	needed := map[*Run]bool{l.base: true}
 	for _, run := range l.chain() {
 		ids = append(ids, run.Unapplied...)
 		ids = append(ids, l.Sent[run.ID]...)
-		ids = slices.AppendSeq(ids, maps.Keys(run.Basis.Layers))
+		ids = slices.AppendSeq(ids, maps.Keys(run.Basis.Overlays))
 	}
 	for _, id := range lists.Unique(ids) {
 		needed[l.OfResource(id)] = true
@@ -160,19 +160,19 @@ func (l Layers) Runs() []*Run {
 }
 
 // chain returns the parts, followed by the base if there is one.
-func (l Layers) chain() []*Run {
+func (l Overlays) chain() []*Run {
 	return lists.Without(append(slices.Clone(l.parts), l.base), nil)
 }
 
 // TemplateOf returns the run from whose template a run, which may be nil, has taken a resource or an output. That is
-// the run itself, unless it restored several layers. The result is nil if those lacked the resource.
+// the run itself, unless it restored several overlays. The result is nil if those lacked the resource.
 func TemplateOf(runs []Run, run *Run, id string) *Run {
 	if run == nil {
 		return nil
 	}
-	layer, isLayered := run.Basis.Layers[id]
-	if !isLayered {
+	overlay, hasOverlays := run.Basis.Overlays[id]
+	if !hasOverlays {
 		return run
 	}
-	return cmp.Or(lists.Where(runs, func(e *Run) bool { return e.ID == layer })...)
+	return cmp.Or(lists.Where(runs, func(run *Run) bool { return run.ID == overlay })...)
 }

@@ -21,9 +21,9 @@ func (s *Subject) countData(ctx context.Context) {
 	switch obs := s.ownObject(); {
 	case obs == nil:
 	case obs.Deleting && s.Record.Status == record.Deleting: // AWS has accepted our delete, so waiting for it loses nothing more.
-		s.Holds = resource.DataCount{State: resource.HoldsNothing}
+		s.Contents = resource.DataCount{State: resource.ContainsNothing}
 	default:
-		s.Holds = resource.Count(ctx, s.shared.env.Cloud, s.Record.Type, obs.Key)
+		s.Contents = resource.Count(ctx, s.shared.env.Cloud, s.Record.Type, obs.Key)
 	}
 }
 
