@@ -36,7 +36,7 @@ func TestTheStoreClosesDuringAReadOfALock(t *testing.T) {
 	defer hang.Stop()
 
 	closed := make(chan error)
-	lock := must(workspace.Read(w.ctx, w.Workspace, func(v record.View) (*workspace.Lock, error) {
+	lock := must(w.Read(w.ctx, func(v record.View) (*workspace.Lock, error) {
 		go func() { closed <- w.Close() }()
 		<-st.closing
 		return w.LockOf(v, stack)

@@ -49,7 +49,7 @@ func (m *model) openDeployed(word string, check bool, stacks ...record.StackID) 
 	s := &deployedScreen{view: m.newView(stacks[0]), word: word}
 	s.stacks = slices.SortedFunc(slices.Values(stacks), func(a, b record.StackID) int { return cmp.Compare(a.Name, b.Name) })
 	m.open(s)
-	load(&s.view, "reading the store", s.readEach(s.app.StackInfo.Deployed), func(all []*stackinfo.Deployed) {
+	s.load("reading the store", s.readEach(s.app.StackInfo.Deployed), func(all []*stackinfo.Deployed) {
 		s.take(all)
 		if check {
 			s.check()
@@ -75,12 +75,12 @@ func (s *deployedScreen) refresh() {
 		s.check()
 		return
 	}
-	load(&s.view, "reading the store", s.readEach(s.app.StackInfo.Deployed), s.take)
+	s.load("reading the store", s.readEach(s.app.StackInfo.Deployed), s.take)
 }
 
 // check also tells the first screen which stacks have drifted.
 func (s *deployedScreen) check() {
-	load(&s.view, "checking AWS", s.readEach(s.app.Repair.Checked), func(all []*stackinfo.Deployed) {
+	s.load("checking AWS", s.readEach(s.app.Repair.Checked), func(all []*stackinfo.Deployed) {
 		s.take(all)
 		for _, d := range all {
 			delete(s.home.driftedAt, d.Stack)
@@ -111,7 +111,7 @@ func (s *deployedScreen) take(all []*stackinfo.Deployed) {
 		}
 		return histories, failure
 	}
-	background(&s.view, read, func(histories map[record.StackID]map[string][]stackinfo.HistoryEntry, err error) {
+	s.background(read, func(histories map[record.StackID]map[string][]stackinfo.HistoryEntry, err error) {
 		s.histories = histories
 		if err != nil {
 			s.tell("The history cannot be read: " + err.Error())

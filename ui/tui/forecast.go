@@ -42,9 +42,9 @@ func (s *forecastScreen) refresh() {
 	compare := func(ctx context.Context) (*handover.Review, error) {
 		return withForecasts(s.app.Handover.Review(ctx, s.request))
 	}
-	load(&s.view, "comparing the templates", compare, func(first *handover.Review) {
+	s.load("comparing the templates", compare, func(first *handover.Review) {
 		s.show(first)
-		load(&s.view, "reading resources", func(ctx context.Context) (*handover.Review, error) { return withForecasts(first.Compare(ctx)) }, s.show)
+		s.load("reading resources", func(ctx context.Context) (*handover.Review, error) { return withForecasts(first.Compare(ctx)) }, s.show)
 	})
 }
 

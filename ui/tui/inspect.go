@@ -65,12 +65,12 @@ func (s *inspectScreen) refresh() {
 	switch {
 	case s.target.Orphans:
 		search := func(ctx context.Context) (*inspect.Search, error) { return inspect.Orphans(ctx, env, name) }
-		load(&s.view, "reading histories", search, func(found *inspect.Search) { s.show(found.Scope, describe.OrphanSearch(found, s.now())) })
+		s.load("reading histories", search, func(found *inspect.Search) { s.show(found.Scope, describe.OrphanSearch(found, s.now())) })
 	case name == "":
 		list := func(ctx context.Context) (*inspect.Overview, error) { return inspect.List(ctx, env) }
-		load(&s.view, "listing stacks", list, func(o *inspect.Overview) { s.show(o.Scope, describe.StackOverview(o)) })
+		s.load("listing stacks", list, func(o *inspect.Overview) { s.show(o.Scope, describe.StackOverview(o)) })
 	default:
-		load(&s.view, "reading events", func(ctx context.Context) (*inspect.Inspection, error) { return inspect.Diagnose(ctx, env, name) }, s.diagnosed)
+		s.load("reading events", func(ctx context.Context) (*inspect.Inspection, error) { return inspect.Diagnose(ctx, env, name) }, s.diagnosed)
 	}
 }
 
@@ -82,7 +82,7 @@ func (s *inspectScreen) diagnosed(in *inspect.Inspection) {
 	s.found = nil
 	first := describe.Diagnosis(&in.Diagnosis)
 	s.show(in.Scope, first)
-	load(&s.view, "reading resources", in.Check, func(f *inspect.Findings) {
+	s.load("reading resources", in.Check, func(f *inspect.Findings) {
 		s.found = f.Resources
 		s.show(in.Scope, slices.Concat(first, describe.Findings(&in.Diagnosis, f, s.app.Adviser.DryImportLine(in.Stack))))
 	})

@@ -133,7 +133,7 @@ func (m *model) openLogs(target logTarget) {
 	if target.name != "" {
 		request.Names = []string{target.name}
 	}
-	background(&s.view, func(ctx context.Context) (*logtail.Tail, error) { return m.app.OpenLogs(ctx, request) },
+	s.background(func(ctx context.Context) (*logtail.Tail, error) { return m.app.OpenLogs(ctx, request) },
 		func(tail *logtail.Tail, err error) {
 			s.tail = tail
 			s.failure = err
@@ -153,7 +153,7 @@ func (s *logsScreen) tick() {
 	}
 	s.isReading = true
 	layout := s.layout()
-	background(&s.view, func(ctx context.Context) (result, error) {
+	s.background(func(ctx context.Context) (result, error) {
 		update, err := s.tail.Next(ctx)
 		batch := newLogBatch(update, s.now(), layout)
 		update.Entries = nil

@@ -53,7 +53,7 @@ func (s *stackPlan) countLosses() {
 	count := func(ctx context.Context) (map[*plan.Item]resource.DataCount, error) {
 		return s.app.Repair.CountLosses(ctx, s.change), nil
 	}
-	background(&s.view, count, func(holds map[*plan.Item]resource.DataCount, _ error) {
+	s.background(count, func(holds map[*plan.Item]resource.DataCount, _ error) {
 		isOnScreen := slices.Contains(s.stacks, s)
 		if len(holds) == 0 || !isOnScreen {
 			return
@@ -88,7 +88,7 @@ func (s *recoveryScreen) countLosses(answered []*topic) {
 		count := func(ctx context.Context) ([]resource.DataCount, error) {
 			return s.app.Repair.CountContents(ctx, f.Stack, containers), nil
 		}
-		background(&s.view, count, func(counts []resource.DataCount, _ error) { chosen.holds = cmp.Or(counts...) })
+		s.background(count, func(counts []resource.DataCount, _ error) { chosen.holds = cmp.Or(counts...) })
 	}
 }
 

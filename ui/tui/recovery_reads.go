@@ -27,7 +27,7 @@ func (s *recoveryScreen) refresh() {
 		s.checkCreates(nil)
 		return
 	}
-	attempt(&s.view, readingStore, s.readRelease, func(release *interruptedRelease, err error) {
+	s.attempt(readingStore, s.readRelease, func(release *interruptedRelease, err error) {
 		s.showRelease(release, err)
 		s.checkCreates(err)
 	})
@@ -53,7 +53,7 @@ func (s *recoveryScreen) checkCreates(storeErr error) {
 		entered[t.key] = t.finding.Entered
 	}
 	stacks := s.stacks
-	attempt(&s.view, checkingAWS, func(ctx context.Context) (all []recovery.Finding, _ error) {
+	s.attempt(checkingAWS, func(ctx context.Context) (all []recovery.Finding, _ error) {
 		for _, stack := range stacks {
 			found, err := s.findings(ctx, stack, entered)
 			if err != nil {
@@ -103,7 +103,7 @@ func (s *recoveryScreen) checkSteps(known []recovery.Finding) {
 	ctx, stop := context.WithCancel(s.ctx)
 	s.stopCheck = stop
 	check := func(context.Context) (checkedSteps, error) { return release.check(ctx, s.app, known), nil }
-	background(&s.view, check, func(checked checkedSteps, _ error) {
+	s.background(check, func(checked checkedSteps, _ error) {
 		if ctx.Err() != nil { // A newer refresh has begun.
 			return
 		}
@@ -144,7 +144,7 @@ func (s *recoveryScreen) tick() {
 	case s.runsNow() != s.runsSeen, s.refreshDue(s.waits()):
 		s.refresh()
 	case s.run != nil && mayHaveChanged:
-		poll(&s.view, &s.releasePoll, s.readRelease, func(release *interruptedRelease, err error) {
+		s.poll(&s.releasePoll, s.readRelease, func(release *interruptedRelease, err error) {
 			s.revisionSeen = revision
 			s.showRelease(release, err)
 		})

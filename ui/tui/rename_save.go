@@ -42,7 +42,7 @@ func (s *planScreen) saveRenames() {
 	save := func(ctx context.Context) (struct{}, error) {
 		return struct{}{}, s.app.Selector.SaveMoves(ctx, planSet, renames)
 	}
-	load(&s.view, "saving the rename", save, func(struct{}) {
+	s.load("saving the rename", save, func(struct{}) {
 		s.renames = nil
 		s.tell("Added the rename under moved: in reclaim.yaml.")
 		s.refresh()

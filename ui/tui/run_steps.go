@@ -31,7 +31,7 @@ func (r *runScreen) readSteps() {
 	}
 	runs := lists.Map(r.siblings(), func(run *runScreen) plannedRun { return plannedRun{run.plan.Plan, run.runID()} })
 	read := func(ctx context.Context) ([]repair.Step, error) { return stepsOfRuns(ctx, r.app, runs) }
-	background(&r.view, read, func(steps []repair.Step, err error) {
+	r.background(read, func(steps []repair.Step, err error) {
 		if err != nil {
 			r.tell(capital(err.Error()))
 			return

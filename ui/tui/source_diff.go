@@ -49,7 +49,7 @@ func (v *view) showSourceDiff(commit string, paths []string) {
 		}
 		return clone.DiffCommand(ctx, commit, paths)
 	}
-	background(v, prepare, func(diff *exec.Cmd, err error) {
+	v.background(prepare, func(diff *exec.Cmd, err error) {
 		switch {
 		case errors.Is(err, project.ErrNoDifference):
 			v.tell("No tracked file differs from " + short + ".")

@@ -22,7 +22,7 @@ type typesScreen struct {
 func (m *model) openTypes() {
 	s := &typesScreen{view: m.newView(record.StackID{})}
 	m.open(s)
-	load(&s.view, "reading", func(context.Context) ([]string, error) { return m.app.Types.Generic(), nil }, func(others []string) {
+	s.load("reading", func(context.Context) ([]string, error) { return m.app.Types.Generic(), nil }, func(others []string) {
 		native := m.app.Types.Native()
 		row := func(name string) widget.Row { return widget.Row{Key: name, Name: name, Text: describe.Noun(name)} }
 		s.total = len(native) + len(others)

@@ -80,7 +80,7 @@ func (a *Adviser) wasLeftEarlier(ctx context.Context, p *plan.Plan) bool {
 	if len(ids) == 0 {
 		return true
 	}
-	deployed := optional.Value(workspace.Read(ctx, a.Workspace, func(v record.View) (*plan.Deployed, error) {
+	deployed := optional.Value(a.Read(ctx, func(v record.View) (*plan.Deployed, error) {
 		runs, err := v.Runs(p.Stack)
 		if err != nil {
 			return nil, err
@@ -106,7 +106,7 @@ func (a *Adviser) insteadOfLosingRollback(ctx context.Context, rollbacks command
 	if merged.Verb != plan.VerbRollback || len(losing) == 0 || hasHarmless {
 		return nil
 	}
-	planning, err := workspace.Read(ctx, a.Workspace, func(v record.View) (command.Suggestion, error) {
+	planning, err := a.Read(ctx, func(v record.View) (command.Suggestion, error) {
 		return a.stackInfo.PlanOfUndoneApp(v, plans), nil
 	})
 	if err != nil { // A failed read only omits advice.

@@ -4,7 +4,6 @@ import (
 	"context"
 	"slices"
 
-	"reclaim/engine/app/workspace"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
@@ -24,7 +23,7 @@ func (a *Adviser) reclaimedAfterLetGo(ctx context.Context, p prospect) (names []
 		if len(reclaims) == 0 {
 			continue
 		}
-		tombstones := optional.Value(workspace.Read(ctx, a.Workspace, func(v record.View) ([]record.Tombstone, error) {
+		tombstones := optional.Value(a.Read(ctx, func(v record.View) ([]record.Tombstone, error) {
 			return v.Tombstones(part.Plan.Stack)
 		}))
 		for _, it := range reclaims {

@@ -3,7 +3,6 @@ package advise
 import (
 	"context"
 
-	"reclaim/engine/app/workspace"
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/record"
 	"reclaim/engine/support/command"
@@ -40,7 +39,7 @@ func (a *Adviser) addResumption(ctx context.Context, advice *command.Suggestions
 // own plan and advice.
 func (a *Adviser) onDeadRun(ctx context.Context, dead *record.Run) command.Suggestions {
 	// A failed read only omits advice.
-	advice := optional.Value(workspace.Read(ctx, a.Workspace, func(v record.View) (resuming command.Suggestions, _ error) {
+	advice := optional.Value(a.Read(ctx, func(v record.View) (resuming command.Suggestions, _ error) {
 		if resume := a.stackInfo.Resumption(v, dead, dead.Stack.String()); resume != nil {
 			resuming.Add(*resume)
 		}

@@ -73,7 +73,7 @@ func (v *exportSurvey) notePendingMoves(ctx context.Context) error {
 		return err
 	}
 	own := v.opened.ID
-	pending, err := workspace.Read(ctx, v.Workspace, func(view record.View) ([]move.Pair, error) {
+	pending, err := v.Read(ctx, func(view record.View) ([]move.Pair, error) {
 		stage := assembly.StageOfRuns(optional.Value(view.Runs(own)))
 		return lists.Filter(move.InStageOf(stage, request.Pairs), func(entry move.Pair) bool {
 			if !isCalled(view, own, entry.New.Stack) {

@@ -25,7 +25,7 @@ func (ho *Handover) trialOrphans(ctx context.Context, id record.StackID) ([]reco
 		return nil, err
 	}
 	stacks = lists.Filter(stacks, func(other record.StackID) bool { return other.Scope == id.Scope })
-	return workspace.Read(ctx, ho.Workspace, func(v record.View) (found []recovery.Orphan, _ error) {
+	return ho.Read(ctx, func(v record.View) (found []recovery.Orphan, _ error) {
 		for _, stack := range stacks {
 			orphans, err := ho.repair.StoredOrphans(v, stack, nil)
 			if err != nil && stack == id { // Damage in another stack must not block this stack.
@@ -90,7 +90,7 @@ func (ho *Handover) noteTrialUpdates(ctx context.Context, p *plan.Plan) {
 	if record.CustodyOf(runs).Holder != record.TrialEnded {
 		return
 	}
-	tombstones := optional.Value(workspace.Read(ctx, ho.Workspace, func(v record.View) ([]record.Tombstone, error) { return v.Tombstones(p.Stack) }))
+	tombstones := optional.Value(ho.Read(ctx, func(v record.View) ([]record.Tombstone, error) { return v.Tombstones(p.Stack) }))
 	var updated, renamed []string
 	for _, tombstone := range tombstones {
 		id := (&record.Record{ID: tombstone.ID, MovedFrom: tombstone.MovedFrom}).IDAtImport()

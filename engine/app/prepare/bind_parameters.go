@@ -30,7 +30,7 @@ func (bd *Binder) KeepParameters(ctx context.Context, id record.StackID, runs []
 	if !slices.ContainsFunc(declared, t.Params.MayKeep) {
 		return nil, nil
 	}
-	basis, err := workspace.Read(ctx, bd.Workspace, func(v record.View) (record.Basis, error) { return plan.LastBasis(v, runs) })
+	basis, err := bd.Read(ctx, func(v record.View) (record.Basis, error) { return plan.LastBasis(v, runs) })
 	if err != nil {
 		return nil, err
 	}

@@ -158,7 +158,7 @@ func (sl *Selector) lastStacksOf(ctx context.Context, cdk *assembly.App, caller 
 func (sl *Selector) deployedFrom(ctx context.Context, cdk *assembly.App) (found []deployedStack) {
 	given := stackinfo.PrintableContext(cdk.Context, func(string) bool { return false })
 	for _, s := range optional.Value(deployedFromFolder(ctx, sl.Workspace, cdk.Settings.OutputDir())) {
-		p := optional.Value(workspace.Read(ctx, sl.Workspace, func(v record.View) (*plan.Plan, error) { return plan.Load(v, s.last.Plan) }))
+		p := optional.Value(sl.Read(ctx, func(v record.View) (*plan.Plan, error) { return plan.Load(v, s.last.Plan) }))
 		if p != nil && p.Template.App != nil && slices.Equal(p.Template.App.Context, given) {
 			s.path = p.Template.App.Stack
 			found = append(found, s)

@@ -225,7 +225,7 @@ func (pl *Planner) unlistedStacks(ctx context.Context, r *PlanSet) (notes []word
 // IsUnlisted reports whether a deployed stack was removed from reclaim.yaml and is obsolete. IsDroppedFrom is the
 // equivalent for a CDK app.
 func (sl *Selector) IsUnlisted(ctx context.Context, id record.StackID) bool {
-	return optional.Value(workspace.Read(ctx, sl.Workspace, func(v record.View) (bool, error) {
+	return optional.Value(sl.Read(ctx, func(v record.View) (bool, error) {
 		_, isObsolete, err := sl.stackInfo.HasLeftList(ctx, v, id)
 		return isObsolete, err
 	}))

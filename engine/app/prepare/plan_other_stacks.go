@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"reclaim/engine/app/stackinfo"
-	"reclaim/engine/app/workspace"
 	"reclaim/engine/input/assembly"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
@@ -47,7 +46,7 @@ func (pl *Planner) differsFromDeploy(ctx context.Context, name, template string)
 	var deployed []stackinfo.PlannedTemplate
 	for _, id := range optional.Value(pl.StacksNamed(ctx, name)) { // The result is only a hint.
 		last := optional.Value(pl.LastDeploy(ctx, id))
-		p := optional.Value(workspace.Read(ctx, pl.Workspace, func(v record.View) (*plan.Plan, error) {
+		p := optional.Value(pl.Read(ctx, func(v record.View) (*plan.Plan, error) {
 			return plan.LoadUsable(v, last.Plan)
 		}))
 		if p != nil {

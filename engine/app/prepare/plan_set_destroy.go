@@ -101,7 +101,7 @@ func (pl *Planner) addReaders(ctx context.Context, before map[*Step][]*Step, ste
 		return nil
 	}
 	for _, s := range steps {
-		readers, err := workspace.Read(ctx, pl.Workspace, func(v record.View) ([]record.StackID, error) {
+		readers, err := pl.Read(ctx, func(v record.View) ([]record.StackID, error) {
 			return state.StacksThatRead(v, pl.Types.Lookup, stacks[s])
 		})
 		if err != nil {
@@ -122,7 +122,7 @@ func (pl *Planner) planDestroyStep(ctx context.Context, s *Step, stacks map[*Ste
 	if err := pl.CheckUnlocked(ctx, id); err != nil {
 		return err
 	}
-	s.OnlyPlanned, err = workspace.Read(ctx, pl.Workspace, func(v record.View) (bool, error) { return workspace.OnlyPlanned(v, id) })
+	s.OnlyPlanned, err = pl.Read(ctx, func(v record.View) (bool, error) { return workspace.OnlyPlanned(v, id) })
 	if s.OnlyPlanned || err != nil {
 		s.Change = &Change{Plan: &plan.Plan{Stack: id, Verb: plan.VerbDestroy}}
 		return err

@@ -85,7 +85,7 @@ func (pl *Planner) checkNoIndexDropped(ctx context.Context, r *PlanSet) error {
 		return nil
 	}
 	stacks := lists.Map(r.Steps, (*Step).PlannedStack)
-	_, err := workspace.Read(ctx, pl.Workspace, func(v record.View) (struct{}, error) {
+	_, err := pl.Read(ctx, func(v record.View) (struct{}, error) {
 		return struct{}{}, release.CheckNoIndexDropped(release.WithinStageOf(v, stacks[0]), pl.Flags(), stacks, r.Steps[0].Change.Plan.RolledBackRun)
 	})
 	return err
@@ -157,7 +157,7 @@ func (pl *Planner) indexesLeftOut(r *PlanSet, m *Member, table *record.Record) [
 }
 
 func (pl *Planner) currentRecords(ctx context.Context, stack record.StackID) ([]*record.Record, error) {
-	records, err := workspace.Read(ctx, pl.Workspace, func(v record.View) ([]record.Record, error) {
+	records, err := pl.Read(ctx, func(v record.View) ([]record.Record, error) {
 		return record.UsableRecords(v, stack)
 	})
 	return lists.Where(records, (*record.Record).Current), err

@@ -3,7 +3,6 @@ package prepare
 import (
 	"context"
 
-	"reclaim/engine/app/workspace"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/release"
@@ -22,7 +21,7 @@ func (pl *Planner) checkUndoesNoHotfix(ctx context.Context, run string, plans ..
 	if err != nil {
 		return err
 	}
-	_, err = workspace.Read(ctx, pl.Workspace, func(v record.View) (none struct{}, _ error) {
+	_, err = pl.Read(ctx, func(v record.View) (none struct{}, _ error) {
 		for _, p := range plans {
 			hotfixes, err := release.LiveHotfixes(v, p, run)
 			if err != nil {

@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 
-	"reclaim/engine/app/workspace"
 	"reclaim/engine/input/asset"
 	"reclaim/engine/model/record"
 	"reclaim/engine/planner/crossstack"
@@ -93,7 +92,7 @@ func (sl *Selector) selectRun(ctx context.Context, s *Selection) error {
 	if err != nil || !isWhole {
 		return err
 	}
-	runs, err := workspace.Read(ctx, sl.Workspace, func(v record.View) (map[record.StackID]string, error) { return crossstack.RunsToRollBack(v, id, run) })
+	runs, err := sl.Read(ctx, func(v record.View) (map[record.StackID]string, error) { return crossstack.RunsToRollBack(v, id, run) })
 	if err != nil {
 		return err
 	}

@@ -113,7 +113,7 @@ func (t *Target) overrideNotes() words.Messages {
 
 // lastTagArgs returns the values of --tags that a stack's deploys have added to the tags in samconfig.toml.
 func (sl *Selector) lastTagArgs(ctx context.Context, runs []record.Run) ([]string, error) {
-	return workspace.Read(ctx, sl.Workspace, func(v record.View) ([]string, error) {
+	return sl.Read(ctx, func(v record.View) ([]string, error) {
 		for run := record.LastWithParameters(runs); run != nil; run = record.LastWithParameters(runsBefore(run, runs)) {
 			run = release.OriginOf(run, runs)
 			p, err := plan.LoadUsable(v, run.Plan)

@@ -4,7 +4,6 @@ import (
 	"context"
 	"slices"
 
-	"reclaim/engine/app/workspace"
 	"reclaim/engine/input/assembly"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
@@ -53,7 +52,7 @@ func (pl *Planner) BadReleasesIn(ctx context.Context, r *PlanSet, isPart func(*S
 	}
 	app := deploys[0].Change.Plan.Basis.AppStacks
 	stacks := lists.Map(r.Steps, func(s *Step) record.StackID { return s.stackBeside(deploys[0]) })
-	releases, err := workspace.Read(ctx, pl.Workspace, func(v record.View) ([]release.BadRelease, error) {
+	releases, err := pl.Read(ctx, func(v record.View) ([]release.BadRelease, error) {
 		return release.BadReleasesHolding(v, stacks, app)
 	})
 	for _, bad := range releases {

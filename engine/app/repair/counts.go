@@ -33,7 +33,7 @@ type Counts struct {
 
 // Counts counts a stack's blocked, missing and orphaned resources and its planned changes. It reads only the store.
 func (rp *Repair) Counts(ctx context.Context, id record.StackID) (Counts, error) {
-	return workspace.Read(ctx, rp.Workspace, func(v record.View) (c Counts, _ error) {
+	return rp.Read(ctx, func(v record.View) (c Counts, _ error) {
 		last, planErr := rp.stackInfo.CurrentPlanIn(v, id)
 		deploys := last != nil && last.Verb == plan.VerbDeploy
 		runs, runErr := workspace.RunsOf(v, id)

@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"reclaim/engine/app/stackinfo"
-	"reclaim/engine/app/workspace"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/recovery"
@@ -41,7 +40,7 @@ type Listing struct {
 
 // ListRelease returns the listing of a run's release, with the states that the store shows. It writes nothing (S37).
 func (rp *Repair) ListRelease(ctx context.Context, run *record.Run) (*Listing, error) {
-	l, err := workspace.Read(ctx, rp.Workspace, func(v record.View) (*Listing, error) { return rp.readListing(v, run) })
+	l, err := rp.Read(ctx, func(v record.View) (*Listing, error) { return rp.readListing(v, run) })
 	if err != nil {
 		return nil, fmt.Errorf("read the steps of %s: %w", run.ID, err)
 	}

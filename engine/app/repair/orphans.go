@@ -10,7 +10,6 @@ import (
 
 	"reclaim/engine/app/prepare"
 	"reclaim/engine/app/stackinfo"
-	"reclaim/engine/app/workspace"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/recovery"
@@ -145,7 +144,7 @@ func (rp *Repair) StoredOrphans(v record.View, id record.StackID, named *recover
 // orphansOf returns the orphans of the given stacks, including unconfirmed deletes and requests that AWS may execute
 // late.
 func (rp *Repair) orphansOf(ctx context.Context, wanted *recovery.Named, ids ...record.StackID) ([]Orphan, error) {
-	return workspace.Read(ctx, rp.Workspace, func(v record.View) (all []Orphan, _ error) {
+	return rp.Read(ctx, func(v record.View) (all []Orphan, _ error) {
 		for _, id := range ids {
 			records, _, recordErr := v.Records(id)
 			deployed, deployErr := rp.namedByDeploy(v, id, records)

@@ -196,7 +196,7 @@ func (rp *Repair) lastOwnerInCloudFormation(ctx context.Context, w *workspace.St
 // exporterOf returns the name of the stack that has since exported an orphan's resource to CloudFormation, or "". It
 // reads the store, because CloudFormation does not tag every type.
 func (rp *Repair) exporterOf(ctx context.Context, o *Orphan) (string, error) {
-	return workspace.Read(ctx, rp.Workspace, func(v record.View) (string, error) {
+	return rp.Read(ctx, func(v record.View) (string, error) {
 		handovers, err := recovery.ReadHandovers(v)
 		return handovers.ExporterOf(o.Tombstone, o.Seen.Object.Key), err
 	})
@@ -359,7 +359,7 @@ func (rp *Repair) FindDuplicates(ctx context.Context, list *OrphanList) error {
 
 // lateTombstones returns the tombstones that represent a stack's create requests which AWS may execute late.
 func (rp *Repair) lateTombstones(ctx context.Context, id record.StackID) ([]record.Tombstone, error) {
-	return workspace.Read(ctx, rp.Workspace, func(v record.View) (tombstones []record.Tombstone, _ error) {
+	return rp.Read(ctx, func(v record.View) (tombstones []record.Tombstone, _ error) {
 		late, err := recovery.LateRequests(v, id, rp.Types.Lookup)
 		for _, o := range late {
 			tombstones = append(tombstones, *o.Tombstone)

@@ -4,7 +4,6 @@ import (
 	"context"
 	"slices"
 
-	"reclaim/engine/app/workspace"
 	"reclaim/engine/model/record"
 	"reclaim/engine/support/optional"
 )
@@ -15,7 +14,7 @@ import (
 func (rp *Repair) StatusOfLeftReplacements(ctx context.Context, ids []record.StackID) (commands []string) {
 	for _, id := range ids {
 		read := func(v record.View) ([]record.Record, error) { return record.UsableRecords(v, id) }
-		records := optional.Value(workspace.Read(ctx, rp.Workspace, read))
+		records := optional.Value(rp.Read(ctx, read))
 		if slices.ContainsFunc(records, func(r record.Record) bool { return r.RolledBack }) {
 			commands = append(commands, rp.Line("status", rp.ShortName(ctx, id)))
 		}

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"slices"
 
-	"reclaim/engine/app/workspace"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
@@ -99,7 +98,7 @@ func (rp *Repair) searchUses(ctx context.Context, orphans ...*recovery.Orphan) (
 			endings = append(endings, state.Ending{Record: r})
 		}
 	}
-	uses, err := workspace.Read(ctx, rp.Workspace, func(v record.View) (state.Uses, error) {
+	uses, err := rp.Read(ctx, func(v record.View) (state.Uses, error) {
 		return state.UsesOfEndings(v, rp.Types.Lookup, orphans[0].Stack, endings)
 	})
 	search.uses = slices.DeleteFunc(uses, func(u state.Use) bool { return u.Reader != nil && u.Reader.IsDependent })

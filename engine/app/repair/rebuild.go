@@ -170,7 +170,7 @@ func (rp *Repair) descendFrom(ctx context.Context, lost []string) error {
 	if err != nil {
 		return err
 	}
-	known, err := workspace.Read(ctx, rp.Workspace, func(v record.View) ([]string, error) { return append(v.Ancestors(), v.StoreID()), nil })
+	known, err := rp.Read(ctx, func(v record.View) ([]string, error) { return append(v.Ancestors(), v.StoreID()), nil })
 	if err != nil || !slices.ContainsFunc(lost, func(id string) bool { return !slices.Contains(known, id) }) {
 		return err
 	}

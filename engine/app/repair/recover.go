@@ -65,7 +65,7 @@ func (rp *Repair) Identify(ctx context.Context, f *recovery.Finding, physical st
 	if err != nil {
 		return recovery.Finding{}, err
 	}
-	r, err := workspace.Read(ctx, rp.Workspace, func(v record.View) (record.Record, error) {
+	r, err := rp.Read(ctx, func(v record.View) (record.Record, error) {
 		r, ok, err := v.Record(f.Stack, f.ID, f.Gen)
 		if err == nil && !ok {
 			err = words.NoLongerInStore.With(f.ID)

@@ -11,7 +11,6 @@ import (
 	"path/filepath"
 	"slices"
 
-	"reclaim/engine/app/workspace"
 	"reclaim/engine/input/project"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/value"
@@ -47,7 +46,7 @@ func (rp *Repair) CheckStore(ctx context.Context) (StoreCheck, error) {
 			flaws[i].Next = append(flaws[i].Next, rp.Line(args...))
 		}
 	}
-	return workspace.Read(ctx, rp.Workspace, func(v record.View) (StoreCheck, error) {
+	return rp.Read(ctx, func(v record.View) (StoreCheck, error) {
 		ids, err := v.Stacks()
 		c := StoreCheck{Flaws: flaws, Stacks: len(ids)}
 		for _, id := range ids {
@@ -110,7 +109,7 @@ func (rp *Repair) ImportStore(ctx context.Context, file string) (*ImportedStore,
 	if err := st.Import(ctx, export, keys); err != nil {
 		return nil, fmt.Errorf("%w. Specify an empty or new store with --store", err)
 	}
-	return workspace.Read(ctx, rp.Workspace, func(v record.View) (*ImportedStore, error) {
+	return rp.Read(ctx, func(v record.View) (*ImportedStore, error) {
 		ids, err := v.Stacks()
 		out := &ImportedStore{Store: v.StoreID(), Ancestors: v.Ancestors(), Stacks: []string{}, Locked: []string{}}
 		for _, id := range ids {

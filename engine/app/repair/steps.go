@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"time"
 
-	"reclaim/engine/app/workspace"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/recovery"
@@ -165,7 +164,7 @@ func (rp *Repair) StepStatesIn(ctx context.Context, stack record.StackID, run *r
 
 func (rp *Repair) stepStatesWhere(ctx context.Context, run *record.Run, check bool, known []recovery.Finding,
 	isWanted func(*trackedStep) bool) ([]Step, error) {
-	steps, err := workspace.Read(ctx, rp.Workspace, func(v record.View) ([]*trackedStep, error) {
+	steps, err := rp.Read(ctx, func(v record.View) ([]*trackedStep, error) {
 		return rp.storedSteps(v, run)
 	})
 	if err != nil {

@@ -99,7 +99,7 @@ func (rn *Runner) deletedSince(ctx context.Context, p *plan.Plan) (map[record.Re
 	if len(deletes) == 0 || len(p.Moves) > 0 { // Before a move, a record is still under its old ID.
 		return nil, nil
 	}
-	return workspace.Read(ctx, rn.Workspace, func(v record.View) (map[record.Ref]bool, error) {
+	return rn.Read(ctx, func(v record.View) (map[record.Ref]bool, error) {
 		gone := map[record.Ref]bool{}
 		for _, it := range deletes {
 			_, found, err := v.Record(p.Stack, it.ID, it.Gen)

@@ -4,7 +4,6 @@ import (
 	"context"
 	"slices"
 
-	"reclaim/engine/app/workspace"
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/exposure"
@@ -47,7 +46,7 @@ func (rn *Runner) doubtsAboutTarget(ctx context.Context, r *StackRun) words.Mess
 	if at < 0 {
 		return words.Messages{words.DoubtUnplanned.With()}
 	}
-	attempts, err := workspace.Read(ctx, rn.Workspace, func(v record.View) ([]*record.Run, error) { return release.RunsOf(v, &runs[at]) })
+	attempts, err := rn.Read(ctx, func(v record.View) ([]*record.Run, error) { return release.RunsOf(v, &runs[at]) })
 	if err != nil {
 		return words.Messages{words.DoubtUnplanned.With()}
 	}

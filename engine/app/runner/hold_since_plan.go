@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"reclaim/engine/app/stackinfo"
-	"reclaim/engine/app/workspace"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/release"
@@ -24,7 +23,7 @@ func (rn *Runner) checkHoldsUnchanged(ctx context.Context, part *Part, ownRun st
 	if p.Verb != plan.VerbDeploy || p.Basis.AsOf != "" || !mayDoHarm {
 		return nil
 	}
-	rejections, err := workspace.Read(ctx, rn.Workspace, func(v record.View) ([]*release.Rejection, error) {
+	rejections, err := rn.Read(ctx, func(v record.View) ([]*release.Rejection, error) {
 		return release.ReadRejections(v, p.Stack)
 	})
 	planAgain := func() string {

@@ -5,7 +5,6 @@ import (
 	"fmt"
 
 	"reclaim/engine/app/prepare"
-	"reclaim/engine/app/workspace"
 	"reclaim/engine/model/record"
 	"reclaim/engine/release"
 	"reclaim/engine/support/lists"
@@ -33,7 +32,7 @@ func (rn *Runner) keepOpenWork(ctx context.Context, p *Proposal, runs map[*prepa
 	if len(p.PlanSet.Steps) < 2 || len(doubtful) == 0 {
 		return nil
 	}
-	owing, err := workspace.Read(ctx, rn.Workspace, func(v record.View) (owing []*prepare.Step, _ error) {
+	owing, err := rn.Read(ctx, func(v record.View) (owing []*prepare.Step, _ error) {
 		for _, step := range doubtful {
 			planned := step.Change.Plan
 			work, err := release.ReadOpenWork(v, planned.Stack, planned.Basis.AppStacks)

@@ -5,7 +5,6 @@ import (
 	"context"
 	"slices"
 
-	"reclaim/engine/app/workspace"
 	"reclaim/engine/input/assembly"
 	"reclaim/engine/input/project"
 	"reclaim/engine/model/record"
@@ -90,7 +89,7 @@ func (si *Reader) Baselines(ctx context.Context, s *Status) ([]Baseline, error) 
 	if deployed == nil {
 		return nil, nil
 	}
-	return workspace.Read(ctx, si.Workspace, func(v record.View) ([]Baseline, error) {
+	return si.Read(ctx, func(v record.View) ([]Baseline, error) {
 		p, planErr := plan.LastUsable(v, s.ID)
 		runs, runErr := v.Runs(s.ID)
 		isNewer := p != nil && s.Lock == nil && p.MadeAt.After(cmp.Or(s.Last.Ended, s.Last.Began))

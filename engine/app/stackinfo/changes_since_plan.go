@@ -29,7 +29,7 @@ type RecordChange struct {
 // ChangedSince returns what happened after a plan was made. It does not call AWS.
 func (si *Reader) ChangedSince(ctx context.Context, p *plan.Plan) (Since, error) {
 	since := Since{Edited: p.DeploysFiles() && si.CheckTemplateUnchanged(p) != nil}
-	return workspace.Read(ctx, si.Workspace, func(v record.View) (Since, error) {
+	return si.Read(ctx, func(v record.View) (Since, error) {
 		runs, err := workspace.RunsOf(v, p.Stack)
 		lock, lockErr := si.LockOf(v, p.Stack)
 		since.Runs = slices.DeleteFunc(runs, func(run record.Run) bool {

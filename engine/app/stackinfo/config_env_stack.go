@@ -51,7 +51,7 @@ func (si *Reader) StackOfConfigEnv(ctx context.Context, name, env string) (none 
 // deployedWith returns those of some stacks that have a run with a samconfig.toml environment.
 func (si *Reader) deployedWith(ctx context.Context, stacks []record.StackID, env string) ([]record.StackID, error) {
 	usedEnv := func(run record.Run) bool { return run.Request != nil && run.Request.ConfigEnv == env }
-	return workspace.Read(ctx, si.Workspace, func(v record.View) (found []record.StackID, _ error) {
+	return si.Read(ctx, func(v record.View) (found []record.StackID, _ error) {
 		for _, id := range stacks {
 			runs, err := v.Runs(id)
 			if err := record.SkipDamaged(err); err != nil {

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"time"
 
-	"reclaim/engine/app/workspace"
 	"reclaim/engine/model/names"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/value"
@@ -58,7 +57,7 @@ type StackOutput struct {
 // Deployed returns a stack's recorded resources and outputs from the store. It omits the histories, which require reading
 // the whole journal.
 func (si *Reader) Deployed(ctx context.Context, id record.StackID) (*Deployed, error) {
-	return workspace.Read(ctx, si.Workspace, func(v record.View) (*Deployed, error) {
+	return si.Read(ctx, func(v record.View) (*Deployed, error) {
 		records, bad, recordErr := v.Records(id)
 		runs, runErr := v.Runs(id)
 		if err := cmp.Or(recordErr, runErr); err != nil {

@@ -7,7 +7,6 @@ import (
 	"strings"
 	"time"
 
-	"reclaim/engine/app/workspace"
 	"reclaim/engine/model/record"
 )
 
@@ -27,7 +26,7 @@ type HistoryEntry struct {
 
 // Histories returns what runs did to each resource of a stack, by logical ID and newest first. It reads only the store.
 func (si *Reader) Histories(ctx context.Context, id record.StackID) (map[string][]HistoryEntry, error) {
-	return workspace.Read(ctx, si.Workspace, func(v record.View) (map[string][]HistoryEntry, error) {
+	return si.Read(ctx, func(v record.View) (map[string][]HistoryEntry, error) {
 		runs, runErr := v.Runs(id)
 		byID := map[string]*record.Run{}
 		for i := range runs {

@@ -49,7 +49,7 @@ func (si *Reader) Remainder(ctx context.Context, id string, named []string) (*Re
 	if err != nil {
 		return nil, err
 	}
-	return workspace.Read(ctx, si.Workspace, func(v record.View) (*Remainder, error) {
+	return si.Read(ctx, func(v record.View) (*Remainder, error) {
 		runs, err := v.Runs(stack)
 		if err != nil {
 			return nil, err

@@ -32,7 +32,7 @@ type Journal struct {
 
 // History returns a stack's runs and its lock. It reads only the store.
 func (si *Reader) History(ctx context.Context, id record.StackID) (History, error) {
-	return workspace.Read(ctx, si.Workspace, func(v record.View) (History, error) {
+	return si.Read(ctx, func(v record.View) (History, error) {
 		runs, runErr := workspace.RunsOf(v, id)
 		lock, lockErr := si.LockOf(v, id)
 		reversals, reversalErr := release.ReadReversals(v, id)
@@ -54,7 +54,7 @@ func journalOf(v record.View, id record.StackID, run string) (j Journal, _ error
 // removedIDs returns the logical IDs that a stack once had and no longer has. It also includes each ID of which a
 // rollback dropped a record, even if another generation remains.
 func (si *Reader) removedIDs(ctx context.Context, id record.StackID) (map[string]bool, error) {
-	return workspace.Read(ctx, si.Workspace, func(v record.View) (map[string]bool, error) {
+	return si.Read(ctx, func(v record.View) (map[string]bool, error) {
 		ids := map[string]bool{}
 		rolledBack := map[string]bool{} // an older generation of these may stay
 		runs, runErr := v.Runs(id)
@@ -100,7 +100,7 @@ func (si *Reader) FindRun(ctx context.Context, run string) (record.StackID, erro
 	if run == "" {
 		return record.StackID{}, words.EmptyRun.With(si.Line("history", "STACK"))
 	}
-	return workspace.Read(ctx, si.Workspace, func(v record.View) (none record.StackID, _ error) {
+	return si.Read(ctx, func(v record.View) (none record.StackID, _ error) {
 		ids, err := v.Stacks()
 		if err != nil {
 			return none, err
@@ -126,7 +126,7 @@ type Outputs struct {
 
 // Outputs returns a stack's last stored outputs, or an error that explains why there are none. It reads only the store.
 func (si *Reader) Outputs(ctx context.Context, id record.StackID) (Outputs, error) {
-	return workspace.Read(ctx, si.Workspace, func(v record.View) (Outputs, error) {
+	return si.Read(ctx, func(v record.View) (Outputs, error) {
 		runs, runErr := v.Runs(id)
 		stands, recordErr := record.Stands(v, id, runs)
 		out := Outputs{Run: plan.LastWithOutputs(runs)}
@@ -150,7 +150,7 @@ func (si *Reader) Outputs(ctx context.Context, id record.StackID) (Outputs, erro
 
 // OutputsDiffer reports whether a deploy without changes must still run, to store new outputs or parameters.
 func (si *Reader) OutputsDiffer(ctx context.Context, p *plan.Plan) (bool, error) {
-	return workspace.Read(ctx, si.Workspace, func(v record.View) (bool, error) {
+	return si.Read(ctx, func(v record.View) (bool, error) {
 		runs, err := v.Runs(p.Stack)
 		if err != nil {
 			return false, err

@@ -27,7 +27,7 @@ type Release struct {
 // Releases lists the commands that have run in some stacks, the newest first. If the stacks are in one stage, it
 // lists only that stage's part of each command. It reads only the store.
 func (si *Reader) Releases(ctx context.Context, stacks []record.StackID) ([]Release, error) {
-	return workspace.Read(ctx, si.Workspace, func(v record.View) ([]Release, error) {
+	return si.Read(ctx, func(v record.View) ([]Release, error) {
 		v = release.WithinStageOf(v, stacks...)
 		entries, err := release.Log(v, stacks)
 		if err != nil {
@@ -56,7 +56,7 @@ func (si *Reader) Releases(ctx context.Context, stacks []record.StackID) ([]Rele
 
 // FoldAttempts moves the adjacent attempts of each release into the newest one. all is the result of Releases.
 func (si *Reader) FoldAttempts(ctx context.Context, all []Release) (folded []Release, _ error) {
-	counts, err := workspace.Read(ctx, si.Workspace, func(v record.View) ([]int, error) {
+	counts, err := si.Read(ctx, func(v record.View) ([]int, error) {
 		return release.CountAdjacentAttempts(v, lists.Map(all, func(r Release) *release.Entry { return r.Entry }))
 	})
 	for _, count := range counts {
@@ -70,7 +70,7 @@ func (si *Reader) FoldAttempts(ctx context.Context, all []Release) (folded []Rel
 
 // RunsAsReleases returns each run of a stack's history as a release of its own, in the same order.
 func (si *Reader) RunsAsReleases(ctx context.Context, h History) ([]Release, error) {
-	return workspace.Read(ctx, si.Workspace, func(v record.View) ([]Release, error) {
+	return si.Read(ctx, func(v record.View) ([]Release, error) {
 		releases := make([]Release, len(h.Runs))
 		for i, run := range h.Runs {
 			plans, err := plansOfRun(v, &run)
@@ -117,7 +117,7 @@ func releaseOf(v record.View, entry *release.Entry, locks []*workspace.Lock) (Re
 // LastChange returns a run of the newest deploy command that may have changed a resource in one of the stacks, or nil.
 // If the stacks are in one stage, the run's Release names that stage. It reads only the store.
 func (si *Reader) LastChange(ctx context.Context, stacks []record.StackID) (*record.Run, error) {
-	return workspace.Read(ctx, si.Workspace, func(v record.View) (*record.Run, error) {
+	return si.Read(ctx, func(v record.View) (*record.Run, error) {
 		return release.LastChange(release.WithinStageOf(v, stacks...), stacks)
 	})
 }
@@ -125,7 +125,7 @@ func (si *Reader) LastChange(ctx context.Context, stacks []record.StackID) (*rec
 // NextToUndo returns the result of release.NextToUndo for an unfinished deploy, within a stage unless that is "". It
 // reads only the store.
 func (si *Reader) NextToUndo(ctx context.Context, deployed *record.Run, stage string) (*record.Run, error) {
-	return workspace.Read(ctx, si.Workspace, func(v record.View) (*record.Run, error) {
+	return si.Read(ctx, func(v record.View) (*record.Run, error) {
 		return release.NextToUndo(release.Within(v, stage), deployed)
 	})
 }
@@ -134,7 +134,7 @@ func (si *Reader) NextToUndo(ctx context.Context, deployed *record.Run, stage st
 // have corrected a deploy. The result may be another stack's run, of the stage unless that is "". Use it only for a
 // rollback that the user reviews.
 func (si *Reader) RunOfWholeRelease(ctx context.Context, stack record.StackID, run, stage string) (string, error) {
-	return workspace.Read(ctx, si.Workspace, func(v record.View) (string, error) {
+	return si.Read(ctx, func(v record.View) (string, error) {
 		return cmp.Or(release.RunToOffer(release.Within(v, stage), stack, run), run), nil
 	})
 }

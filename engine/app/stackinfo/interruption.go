@@ -7,7 +7,6 @@ import (
 	"path/filepath"
 	"slices"
 
-	"reclaim/engine/app/workspace"
 	"reclaim/engine/input/assembly"
 	"reclaim/engine/input/project"
 	"reclaim/engine/model/record"
@@ -56,7 +55,7 @@ func (st InterruptedStack) Runs() []*record.Run {
 func (si *Reader) Interruption(ctx context.Context, run *record.Run) (*Interruption, error) {
 	in := &Interruption{}
 	var work *release.OpenWork
-	members, err := workspace.Read(ctx, si.Workspace, func(v record.View) ([]member, error) {
+	members, err := si.Read(ctx, func(v record.View) ([]member, error) {
 		runs, err := v.Runs(run.Stack)
 		if err := record.SkipDamaged(err); err != nil {
 			return nil, err
@@ -83,7 +82,7 @@ func (si *Reader) Interruption(ctx context.Context, run *record.Run) (*Interrupt
 			}
 			continue
 		}
-		st, err := workspace.Read(ctx, si.Workspace, m.readInterrupted)
+		st, err := si.Read(ctx, m.readInterrupted)
 		if err != nil {
 			return nil, err
 		}
@@ -104,7 +103,7 @@ func (si *Reader) Interruption(ctx context.Context, run *record.Run) (*Interrupt
 		in.Checkout = checkoutOf(ctx, sourceFile(source))
 	}
 	si.addFinishing(ctx, in, members)
-	in.Condition, err = workspace.Read(ctx, si.Workspace, func(v record.View) (*Condition, error) { return si.conditionOfRelease(v, in) })
+	in.Condition, err = si.Read(ctx, func(v record.View) (*Condition, error) { return si.conditionOfRelease(v, in) })
 	return in, err
 }
 

@@ -24,7 +24,7 @@ func (si *Reader) StacksMeantBy(ctx context.Context, name string) ([]record.Stac
 	if _, isUnknown := errors.AsType[workspace.UnknownStackError](err); !isUnknown {
 		return stacks, err
 	}
-	names, err := workspace.Read(ctx, si.Workspace, func(v record.View) ([]string, error) {
+	names, err := si.Read(ctx, func(v record.View) ([]string, error) {
 		all, err := v.Stacks()
 		ofApp := lists.Filter(all, func(id record.StackID) bool { return namesFolder(name, si.appFolderOf(v, id)) })
 		return lists.Map(ofApp, func(id record.StackID) string { return id.Name }), err

@@ -3,7 +3,6 @@ package stackinfo
 import (
 	"context"
 
-	"reclaim/engine/app/workspace"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
@@ -26,7 +25,7 @@ func (si *Reader) Past(ctx context.Context, run record.Run) (Past, error) {
 	if err := si.eachEvent(run.ID, func(e event.Envelope) { written = append(written, e) }); err != nil {
 		return Past{}, err
 	}
-	return workspace.Read(ctx, si.Workspace, func(v record.View) (past Past, err error) {
+	return si.Read(ctx, func(v record.View) (past Past, err error) {
 		past.Journal, err = journalOf(v, run.Stack, run.ID)
 		if err != nil {
 			return past, err
@@ -65,5 +64,5 @@ func (p *Past) Timeline() *runevents.Timeline {
 
 // PlanOfRun returns the plan with a run's fingerprint, or nil if the store no longer keeps it.
 func (si *Reader) PlanOfRun(ctx context.Context, fingerprint string) (*plan.Plan, error) {
-	return workspace.Read(ctx, si.Workspace, func(v record.View) (*plan.Plan, error) { return plan.Load(v, fingerprint) })
+	return si.Read(ctx, func(v record.View) (*plan.Plan, error) { return plan.Load(v, fingerprint) })
 }

@@ -4,7 +4,6 @@ import (
 	"context"
 	"slices"
 
-	"reclaim/engine/app/workspace"
 	"reclaim/engine/input/project"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
@@ -14,7 +13,7 @@ import (
 // CurrentPlan returns the plan that best describes a stack's current state, or nil. That is the stack's last plan if it
 // matches the template in this checkout. Otherwise, as for a plan of another branch, it is the last plan that ran.
 func (si *Reader) CurrentPlan(ctx context.Context, id record.StackID) (*plan.Plan, error) {
-	return workspace.Read(ctx, si.Workspace, func(v record.View) (*plan.Plan, error) { return si.CurrentPlanIn(v, id) })
+	return si.Read(ctx, func(v record.View) (*plan.Plan, error) { return si.CurrentPlanIn(v, id) })
 }
 
 // CurrentPlanIn is CurrentPlan within a view. It leaves damaged entries for "state check" to report.

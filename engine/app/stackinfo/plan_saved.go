@@ -22,7 +22,7 @@ var FingerprintPrefix = lazy.Regexp(`^[0-9a-f]{4,}$`)
 func (si *Reader) LoadPlan(ctx context.Context, name string) (*plan.Plan, error) {
 	b, err := fileutil.ReadAtMost(name, plan.MaxFileSize)
 	if errors.Is(err, fs.ErrNotExist) && FingerprintPrefix().MatchString(name) {
-		return workspace.Read(ctx, si.Workspace, func(v record.View) (*plan.Plan, error) { return plan.Find(v, name) })
+		return si.Read(ctx, func(v record.View) (*plan.Plan, error) { return plan.Find(v, name) })
 	}
 	if errors.Is(err, fs.ErrNotExist) && record.IsRunID(name) {
 		return nil, words.RunIsNoPlan.With(name, si.Line("history", name))
@@ -39,7 +39,7 @@ func (si *Reader) LoadPlan(ctx context.Context, name string) (*plan.Plan, error)
 
 // LastPlan returns the newest saved plan of the given stacks, or nil.
 func (si *Reader) LastPlan(ctx context.Context, ids ...record.StackID) (*plan.Plan, error) {
-	return workspace.Read(ctx, si.Workspace, func(v record.View) (newest *plan.Plan, _ error) {
+	return si.Read(ctx, func(v record.View) (newest *plan.Plan, _ error) {
 		for _, id := range ids {
 			p, err := plan.Last(v, id)
 			if err != nil {

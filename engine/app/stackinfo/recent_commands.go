@@ -6,7 +6,6 @@ import (
 	"path/filepath"
 	"slices"
 
-	"reclaim/engine/app/workspace"
 	"reclaim/engine/model/record"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/fileutil"
@@ -30,7 +29,7 @@ type RecentCommand struct {
 // first. Of two that are equally frequent, the one that was used last comes second, because a release ends a day's work.
 func (si *Reader) RecentCommands(ctx context.Context) ([]RecentCommand, error) {
 	isOwn := si.ownDeployFilter()
-	return workspace.Read(ctx, si.Workspace, func(v record.View) (recent []RecentCommand, _ error) {
+	return si.Read(ctx, func(v record.View) (recent []RecentCommand, _ error) {
 		ids, err := v.Stacks()
 		if err != nil {
 			return nil, err

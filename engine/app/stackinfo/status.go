@@ -155,7 +155,7 @@ func (si *Reader) Stacks(ctx context.Context) ([]Status, error) { return si.List
 // ListStacks returns each stack's status, sorted by name. If mistakes is set, it includes stacks that seem to have been
 // planned in the wrong Region. That is only a guess, so it must not hide a stack from a script.
 func (si *Reader) ListStacks(ctx context.Context, mistakes bool) ([]Status, error) {
-	stacks, err := workspace.Read(ctx, si.Workspace, func(v record.View) ([]Status, error) {
+	stacks, err := si.Read(ctx, func(v record.View) ([]Status, error) {
 		all, err := v.Stacks()
 		ids := slices.DeleteFunc(slices.Clone(all), func(id record.StackID) bool { return !mistakes && workspace.PlannedByMistake(v, id, all) })
 		slices.SortFunc(ids, func(x, y record.StackID) int { return cmp.Compare(x.String(), y.String()) })
@@ -181,7 +181,7 @@ func (si *Reader) ListStacks(ctx context.Context, mistakes bool) ([]Status, erro
 
 // Status returns the status of one stack.
 func (si *Reader) Status(ctx context.Context, id record.StackID) (Status, error) {
-	s, err := workspace.Read(ctx, si.Workspace, func(v record.View) (Status, error) {
+	s, err := si.Read(ctx, func(v record.View) (Status, error) {
 		s, statusErr := si.status(v, id, newStatusCache(v))
 		running, runningErr := release.ReadRunning(v, id)
 		s.Running = running[id]
@@ -530,7 +530,7 @@ func (si *Reader) addRest(v record.View, s *Status, work *release.OpenWork, r *r
 // Revision returns a digest that changes when a stack gets a new plan, run or lock. It reads no record, so a UI can poll
 // it however large the stacks are. It is "" while a run may be changing records.
 func (si *Reader) Revision(ctx context.Context) (string, error) {
-	return workspace.Read(ctx, si.Workspace, func(v record.View) (string, error) {
+	return si.Read(ctx, func(v record.View) (string, error) {
 		var summary []byte
 		ids, err := v.Stacks()
 		for _, id := range ids {

@@ -65,7 +65,7 @@ func openTakeOvers(v record.View, p *plan.Plan) *plan.Plan {
 // OpenTakeOvers returns the take-overs of a plan that have not happened, as physical IDs by logical ID. It is never nil.
 func (si *Reader) OpenTakeOvers(ctx context.Context, p *plan.Plan) map[string]string {
 	open := map[string]string{}
-	maps.Copy(open, optional.Value(workspace.Read(ctx, si.Workspace, func(v record.View) (map[string]string, error) {
+	maps.Copy(open, optional.Value(si.Read(ctx, func(v record.View) (map[string]string, error) {
 		return openTakeOvers(v, p).TakeOvers(), nil
 	})))
 	return open

@@ -173,7 +173,7 @@ func (si *Reader) CompletesEarlierRequest(ctx context.Context, p *plan.Plan) (bo
 	if p.HasChanges() {
 		return false, nil
 	}
-	return workspace.Read(ctx, si.Workspace, func(v record.View) (bool, error) {
+	return si.Read(ctx, func(v record.View) (bool, error) {
 		runs, err := v.Runs(p.Stack)
 		if err != nil {
 			return false, err

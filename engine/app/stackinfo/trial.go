@@ -3,7 +3,6 @@ package stackinfo
 import (
 	"context"
 
-	"reclaim/engine/app/workspace"
 	"reclaim/engine/decide"
 	"reclaim/engine/model/record"
 	"reclaim/engine/planner/custody"
@@ -21,19 +20,19 @@ func (si *Reader) HalfImported(ctx context.Context, id record.StackID) (bool, er
 
 // TrialImporters returns the names of the stacks on trial that use a stack's outputs. See record.TrialImporters.
 func (si *Reader) TrialImporters(ctx context.Context, id record.StackID) ([]string, error) {
-	return workspace.Read(ctx, si.Workspace, func(v record.View) ([]string, error) { return record.TrialImporters(v, id) })
+	return si.Read(ctx, func(v record.View) ([]string, error) { return record.TrialImporters(v, id) })
 }
 
 // TrialObstacles returns the reasons why the stacks' trials cannot be ended. It ignores read errors, because the result
 // is only used for advice.
 func (si *Reader) TrialObstacles(ctx context.Context, ids ...record.StackID) words.Messages {
-	return optional.Value(workspace.Read(ctx, si.Workspace, func(v record.View) (words.Messages, error) { return state.TrialObstacles(v, ids...) }))
+	return optional.Value(si.Read(ctx, func(v record.View) (words.Messages, error) { return state.TrialObstacles(v, ids...) }))
 }
 
 // LettingGo reports whether an import's last step may already have deleted the CloudFormation stack. It ignores read
 // errors, because the result only selects the wording of a message.
 func (si *Reader) LettingGo(ctx context.Context, id record.StackID) bool {
-	return optional.Value(workspace.Read(ctx, si.Workspace, func(v record.View) (bool, error) { return record.LettingGo(v, id) }))
+	return optional.Value(si.Read(ctx, func(v record.View) (bool, error) { return record.LettingGo(v, id) }))
 }
 
 // FinishImportCommand returns the command that finishes the import of a stack on trial, and of the stacks on trial that

@@ -116,7 +116,7 @@ type AdvisedDeploy struct {
 
 // UnendedDeploys returns the unended deploy of one stack or, for the zero ID, those of all stacks, the longest silent first.
 func (si *Reader) UnendedDeploys(ctx context.Context, only record.StackID) ([]AdvisedDeploy, error) {
-	return workspace.Read(ctx, si.Workspace, func(v record.View) (all []AdvisedDeploy, _ error) {
+	return si.Read(ctx, func(v record.View) (all []AdvisedDeploy, _ error) {
 		ids, err := v.Stacks()
 		if err != nil {
 			return nil, err

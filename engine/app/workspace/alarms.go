@@ -61,7 +61,7 @@ func (f *AlarmFinder) Find(ctx context.Context, stacks []record.StackID) (map[re
 	}
 	ctx, cancel := context.WithTimeout(signin.WithoutAsking(pace.WithRetryLimit(f.clouds.Attach(ctx), 0)), alarmsTimeout)
 	defer cancel()
-	scopes, err := Read(ctx, f.ws, func(v record.View) ([]recordedAlarms, error) { return alarmsByScope(v, stacks) })
+	scopes, err := f.ws.Read(ctx, func(v record.View) ([]recordedAlarms, error) { return alarmsByScope(v, stacks) })
 	if err != nil {
 		return nil, err
 	}

@@ -68,7 +68,7 @@ func (ws *Workspace) Locked(ctx context.Context, lock *Lock) *LockedError {
 
 // Lock returns a stack's lock, or nil.
 func (ws *Workspace) Lock(ctx context.Context, id record.StackID) (*Lock, error) {
-	return Read(ctx, ws, func(v record.View) (*Lock, error) { return ws.LockOf(v, id) })
+	return ws.Read(ctx, func(v record.View) (*Lock, error) { return ws.LockOf(v, id) })
 }
 
 // CheckUnlocked returns a *LockedError if the stack is locked.
@@ -124,7 +124,7 @@ func (e *UnreadableLockError) Error() string {
 // Locks returns the locks that match typed, which is a run ID or a stack name, or all locks if typed is "". An
 // unreadable lock is an error only if typed is "" or matches that lock's stack.
 func (ws *Workspace) Locks(ctx context.Context, typed string) ([]*Lock, error) {
-	return Read(ctx, ws, func(v record.View) (locks []*Lock, _ error) {
+	return ws.Read(ctx, func(v record.View) (locks []*Lock, _ error) {
 		ids, err := v.Stacks()
 		for _, id := range ids {
 			matches := typed == "" || id.Matches(typed)

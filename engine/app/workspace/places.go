@@ -123,7 +123,7 @@ func (p Place) isOfAppIn(folder string) bool {
 
 // Places returns the place of every stack in the store.
 func (ws *Workspace) Places(ctx context.Context) ([]Place, error) {
-	return Read(ctx, ws, func(v record.View) ([]Place, error) {
+	return ws.Read(ctx, func(v record.View) ([]Place, error) {
 		ids, err := v.Stacks()
 		places := make([]Place, len(ids))
 		for i := 0; i < len(ids) && err == nil; i++ {

@@ -38,7 +38,7 @@ func CheckNoRunMissing(ctx context.Context, st Store, stack record.StackID) erro
 
 // Runs returns a stack's runs, oldest first. They are shared: do not change them.
 func (ws *Workspace) Runs(ctx context.Context, id record.StackID) ([]record.Run, error) {
-	return Read(ctx, ws, func(v record.View) ([]record.Run, error) { return v.Runs(id) })
+	return ws.Read(ctx, func(v record.View) ([]record.Run, error) { return v.Runs(id) })
 }
 
 // RunsOf returns a stack's runs, newest first. The list is the caller's own, but the runs' maps and slices are shared.

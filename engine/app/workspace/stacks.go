@@ -18,7 +18,7 @@ import (
 
 // StackIDs lists the stacks in the store.
 func (ws *Workspace) StackIDs(ctx context.Context) ([]record.StackID, error) {
-	return Read(ctx, ws, record.View.Stacks)
+	return ws.Read(ctx, record.View.Stacks)
 }
 
 // IsLeftToCloudFormation reports whether the store has stacks with this name, and each was exported to CloudFormation
@@ -90,7 +90,7 @@ func (ws *Workspace) Narrow(ctx context.Context, ids []record.StackID) ([]record
 		return ids, nil
 	}
 	ids, signInErr := ws.InChosenAccount(ctx, ids)
-	ids, err := Read(ctx, ws, func(v record.View) ([]record.StackID, error) { return ws.narrowOffline(v, ids) })
+	ids, err := ws.Read(ctx, func(v record.View) ([]record.StackID, error) { return ws.narrowOffline(v, ids) })
 	if err == nil && len(ids) > 1 {
 		return ids, signInErr
 	}
@@ -199,7 +199,7 @@ func DeployedBy(p *plan.Plan) string {
 // ShortName returns the name that identifies a stack on a command line: the plain name, or NAME@SCOPE if another stack
 // in the store has the same name.
 func (ws *Workspace) ShortName(ctx context.Context, id record.StackID) string {
-	name := optional.Value(Read(ctx, ws, func(v record.View) (string, error) { return ShortName(v, id), nil }))
+	name := optional.Value(ws.Read(ctx, func(v record.View) (string, error) { return ShortName(v, id), nil }))
 	return cmp.Or(name, id.String())
 }
 

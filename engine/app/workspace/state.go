@@ -17,7 +17,7 @@ type State struct {
 
 // State returns a stack's records and tombstones. It reads only the store.
 func (ws *Workspace) State(ctx context.Context, id record.StackID) (State, error) {
-	return Read(ctx, ws, func(v record.View) (State, error) {
+	return ws.Read(ctx, func(v record.View) (State, error) {
 		records, bad, recordErr := v.Records(id)
 		tombstones, tombstoneErr := v.Tombstones(id)
 		return State{records, bad, tombstones}, cmp.Or(recordErr, tombstoneErr)
@@ -26,7 +26,7 @@ func (ws *Workspace) State(ctx context.Context, id record.StackID) (State, error
 
 // Records is State without the tombstones, so that a damaged tombstone does not hide the records.
 func (ws *Workspace) Records(ctx context.Context, id record.StackID) (State, error) {
-	return Read(ctx, ws, func(v record.View) (State, error) {
+	return ws.Read(ctx, func(v record.View) (State, error) {
 		records, bad, err := v.Records(id)
 		return State{Records: records, Unreadable: bad}, err
 	})

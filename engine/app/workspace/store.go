@@ -253,7 +253,7 @@ func (ws *Workspace) vanishesWithRunner(location string) bool {
 }
 
 // Read runs f on a consistent view of the store. f must not call the store.
-func Read[T any](ctx context.Context, ws *Workspace, f func(record.View) (T, error)) (out T, err error) {
+func (ws *Workspace) Read[T any](ctx context.Context, f func(record.View) (T, error)) (out T, err error) {
 	st, err := ws.Store()
 	if err != nil {
 		return out, err

@@ -92,7 +92,7 @@ func (d *watchedDeploy) workspace() *workspace.Workspace {
 // readRuns returns the deploys that the command has run, and their plans. To save time, it returns none for a store's
 // first deploy in an everyday script.
 func (d *watchedDeploy) readRuns(ws *workspace.Workspace) (runs []record.Run, plans []*plan.Plan, err error) {
-	plans, err = workspace.Read(context.Background(), ws, func(v record.View) (plans []*plan.Plan, _ error) {
+	plans, err = ws.Read(context.Background(), func(v record.View) (plans []*plan.Plan, _ error) {
 		all, err := runsOfAllStacks(v)
 		runs = lists.Filter(all, func(run record.Run) bool { return run.Verb == record.VerbDeploy && !run.Began.Before(d.began) })
 		if err != nil || (len(runs) == len(all) && !d.script.checksFirstDeploy) {
@@ -134,7 +134,7 @@ func (d *watchedDeploy) planOfInputs(info *stackinfo.Reader, run record.Run, p *
 // filesChangedSince reports whether a saved plan was made from other files than its stack's newest plan.
 func (d *watchedDeploy) filesChangedSince(plans []*plan.Plan) (bool, error) {
 	ws := d.workspace()
-	changed, err := workspace.Read(context.Background(), ws, func(v record.View) (bool, error) {
+	changed, err := ws.Read(context.Background(), func(v record.View) (bool, error) {
 		for _, saved := range lists.Filter(plans, func(p *plan.Plan) bool { return p.MadeAt.Before(d.began) }) {
 			now, err := plan.Last(v, saved.Stack)
 			if err != nil {
