@@ -34,6 +34,7 @@ var (
 // Why going back is not plain.
 var (
 	DoubtOpens      = define("verify.doubt-opens", "- Going back would open access or drop a protection: %1.")
+	DoubtUnread     = define("verify.doubt-unread", "- Going back could reopen a route of %1, whose document Reclaim cannot read.")
 	DoubtIndex      = define("verify.doubt-index", "- Going back would remove an index of %1.")
 	DoubtCustom     = define("verify.doubt-custom", "- Going back would call the handler of %1.")
 	DoubtLoses      = define("verify.doubt-loses", "- Going back would lose data of %1.")

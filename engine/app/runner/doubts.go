@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"reclaim/engine/deploy"
+	"reclaim/engine/diff"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/exposure"
 	"reclaim/engine/model/record"
@@ -83,7 +84,7 @@ func (p *Proposal) Doubts() (doubts words.Messages) {
 			names[words.DoubtPartial] = append(names[words.DoubtPartial], step.Path)
 		}
 	}
-	for _, code := range []words.Code{words.DoubtOpens, words.DoubtIndex, words.DoubtCustom, words.DoubtLoses, words.DoubtPartial} {
+	for _, code := range []words.Code{words.DoubtOpens, words.DoubtUnread, words.DoubtIndex, words.DoubtCustom, words.DoubtLoses, words.DoubtPartial} {
 		if len(names[code]) > 0 {
 			doubts = append(doubts, code.With(words.Some(lists.Unique(names[code]), mostNamed)))
 		}
@@ -111,6 +112,8 @@ func (p *Proposal) addDoubts(names map[words.Code][]string, part *Part) {
 		case it.Removal && !isSent[it]: // It stays, and the rollback names it.
 		case opensAccess(it, part.Plan.Stack.Scope.Account):
 			add(words.DoubtOpens, it)
+		case editsUnreadRoutes(it):
+			add(words.DoubtUnread, it)
 		case len(droppedIndexes) > 0:
 			add(words.DoubtIndex, it)
 		case resource.IsCustom(it.Type):
@@ -127,6 +130,14 @@ func (p *Proposal) addDoubts(names map[words.Code][]string, part *Part) {
 	if part.Plan.LeavesRelease || part.Plan.HasIrreversibleUpdate {
 		names[words.DoubtPartial] = append(names[words.DoubtPartial], part.Path)
 	}
+}
+
+// editsUnreadRoutes reports whether an item edits an API's document, such as one in S3, in which opensAccess sees no routes.
+func editsUnreadRoutes(it *plan.Item) bool {
+	isUnread := func(f diff.Field) bool {
+		return f.Changes() && exposure.EditsUnreadRoutes(f.Path, f.Recorded, f.Desired)
+	}
+	return slices.Contains(exposure.APITypes, it.Type) && slices.ContainsFunc(it.Fields, isUnread)
 }
 
 // opensAccess reports whether the review would flag an item for opening access or dropping a protection. A role's ordinary

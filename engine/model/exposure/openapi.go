@@ -20,6 +20,9 @@ const (
 	byIAM             = "AWS_IAM"
 )
 
+// APITypes are the types whose routes may be in an OpenAPI document.
+var APITypes = []string{"AWS::ApiGateway::RestApi", "AWS::ApiGatewayV2::Api"}
+
 var verbs = []string{"get", "put", "post", "delete", "options", "head", "patch", gateway + "any-method"}
 
 // authorizationTypes has a route's word for each type of scheme that is not just that type in upper case.
@@ -48,6 +51,17 @@ func CanReadRoutes(body value.Value) bool {
 	}
 	paths := d.Get("paths")
 	return !isUnread(d.Value) && !isUnread(paths) && !slices.ContainsFunc(slices.Collect(maps.Values(paths.Fields())), isUnread)
+}
+
+// EditsUnreadRoutes reports whether the edit of an API's property may change routes that [Operations] does not find.
+func EditsUnreadRoutes(path value.Path, old, new value.Value) bool {
+	switch path {
+	case "Body":
+		return !CanReadRoutes(old) || !CanReadRoutes(new)
+	case "Body.paths":
+		return EditsUnreadRoutes("Body", value.OfMap(value.Map{"paths": old}), value.OfMap(value.Map{"paths": new}))
+	}
+	return path.Top() == "BodyS3Location"
 }
 
 // resolved follows a $ref within the document.

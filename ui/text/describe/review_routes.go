@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"reclaim/engine/model/exposure"
 	"reclaim/engine/support/lists"
 )
 
@@ -16,8 +17,6 @@ const (
 )
 
 const routeNoun = "route"
-
-var apiTypes = []string{"AWS::ApiGateway::RestApi", "AWS::ApiGatewayV2::Api"}
 
 // route is "GET /orders" for a resource of a CDK app that is a route, and otherwise "". Other templates name their routes themselves.
 func (e *Entry) route() string {
@@ -48,7 +47,7 @@ func (e *Entry) route() string {
 // routeOf returns the name of the one route that the parts of a construct make, or "" if they are something else.
 func routeOf(parts []*Entry) string {
 	routes := lists.Filter(parts, func(e *Entry) bool { return e.route() != "" })
-	isWholeAPI := slices.ContainsFunc(parts, func(e *Entry) bool { return slices.Contains(apiTypes, e.Item().Type) })
+	isWholeAPI := slices.ContainsFunc(parts, func(e *Entry) bool { return slices.Contains(exposure.APITypes, e.Item().Type) })
 	servesOnlyRoute := func(e *Entry) bool {
 		return strings.HasPrefix(e.Item().Type, "AWS::ApiGateway") || e.Item().Type == lambdaPermission
 	}
