@@ -114,7 +114,8 @@ func TestARollbackThatIsNotPlainWaitsOnTheScreenWithItsReasons(t *testing.T) {
 		w.wantDescription("bad")
 
 		u.press("esc").sees("bad, still live", "would open access", "Press Z", "POST /orders 500").picture("bad-live")
-		w.open("").sees("bad, still live", "Press Z").picture("bad-list").press("enter").sees("BAD The release is bad").picture("bad-recovery")
+		w.open("").sees("bad, still live", "Press Z").picture("bad-list").press("enter").sees("BAD The release is bad").picture("bad-recovery").
+			seesNo("continue").refused("P").press("esc P").settle().sees("would keep the bad release live")
 		u.press("Z").settle().press("D Y").finish().sees("The earlier release is live again")
 		w.wantDescription("good")
 	})

@@ -189,15 +189,23 @@ func (s *recoveryScreen) finishes() bool {
 
 // whyNoRest says why P cannot continue the release from here, or is "".
 func (s *recoveryScreen) whyNoRest() string {
-	if s.finishes() {
+	switch {
+	case s.awaitsFix():
+		return "Roll back, or deploy a fix that ends the hold: esc, then P."
+	case s.finishes():
 		return ""
 	}
 	return s.whyNoCheckout()
 }
 
+// awaitsFix reports whether a bad release is live, so that no deploy can simply continue.
+func (s *recoveryScreen) awaitsFix() bool {
+	return s.deploysCheckout() && s.home.lookup(s.release.Run.Stack).HasBadRelease()
+}
+
 // otherRestKeys offer the way to continue a deploy that P does not take. Only the palette has the one that is not suggested.
 func (s *recoveryScreen) otherRestKeys() widget.Keys {
-	if !s.deploysCheckout() || !s.release.CanFinish {
+	if !s.deploysCheckout() || !s.release.CanFinish || s.awaitsFix() {
 		return nil
 	}
 	off := s.whyRunning()
