@@ -32,11 +32,12 @@ type selection struct {
 	merged reply
 	result stacksJSON
 
-	caveats int // of all stacks and rounds so far
+	caveats     int            // of all stacks and rounds so far
+	keptIndexes map[string]int // by stack path: how many of those its next round makes outdated
 }
 
 func newSelection(stacks *prepare.Selection) *selection {
-	return &selection{Selection: stacks, result: stacksJSON{Stacks: []replyJSON{}}}
+	return &selection{Selection: stacks, result: stacksJSON{Stacks: []replyJSON{}}, keptIndexes: map[string]int{}}
 }
 
 // selectStacks finds the stacks that the command line names.
