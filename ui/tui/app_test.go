@@ -273,3 +273,20 @@ func TestTheRowsOfAReviewStayThroughItsRun(t *testing.T) {
 		}
 	})
 }
+
+func TestAnIndexStaysForAStackThatIsNotTicked(t *testing.T) { // S98
+	inWorld(t, func(w *world) {
+		const table = "Orders: {Type: AWS::DynamoDB::Table, Properties: {BillingMode: PAY_PER_REQUEST, " +
+			"AttributeDefinitions: [{AttributeName: id, AttributeType: S}], KeySchema: [{AttributeName: id, KeyType: HASH}]"
+		const index = ", GlobalSecondaryIndexes: [{IndexName: byId, KeySchema: [{AttributeName: id, KeyType: HASH}], Projection: {ProjectionType: ALL}}]"
+		w.put("reclaim.yaml", "stacks: {data: {template: data.yaml}, api: {template: api.yaml}}")
+		w.write("data.yaml", table+index+"}}")
+		w.write("api.yaml", role("Api", "Description: old"))
+		w.deployWithYes()
+
+		w.write("data.yaml", table+"}}")
+		w.write("api.yaml", role("Api", "Description: new"))
+		w.openApp().size(200, 50).on("ApiRole").press("space D Y").sent().sees("The table still has the index")
+		w.openApp().press("D Y").sent("UpdateRole", "UpdateTable")
+	})
+}
