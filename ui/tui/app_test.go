@@ -287,6 +287,6 @@ func TestAnIndexStaysForAStackThatIsNotTicked(t *testing.T) { // S98
 		w.write("data.yaml", table+"}}")
 		w.write("api.yaml", role("Api", "Description: new"))
 		w.openApp().size(200, 50).on("ApiRole").press("space D Y").sent().sees("The table still has the index")
-		w.openApp().press("D Y").sent("UpdateRole", "UpdateTable")
+		w.openApp().on("ApiRole").press("space D Y").sent("UpdateRole", "UpdateTable")
 	})
 }
