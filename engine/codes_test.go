@@ -37,7 +37,7 @@ var storedCodes = []struct {
 		"old default ID", "clean-up failed", "an unanswered request",
 	}},
 	{"model/event", "Result", []string{"done", "unchanged", "failed", "uncertain", "blocked", "stale", "skipped", "kept"}},
-	{"plan", "Grant", []string{"change", "replace", "delete-first", "delete", "data-loss", "adopt", "reclaim", "presumed", "overwrite", "unguarded",
+	{"plan", "Approval", []string{"change", "replace", "delete-first", "delete", "data-loss", "adopt", "reclaim", "presumed", "overwrite", "unguarded",
 		"let-go", "rolled-back"}},
 	{"diff", "Verdict", []string{"match", "differs", "unknown", "unverified", "changed", "removed", "blocked", "invalid"}},
 }

@@ -56,7 +56,7 @@ func TestTheAdviceOnAHoldNamesWhatIsHeldAndWhatIsMissing(t *testing.T) {
 		p := &Plan{Verb: VerbDeploy, Items: []Item{heldUpdate("Api")}, Holds: []Hold{hold}}
 		c.change(p)
 		isSame := func(a, b words.Message) bool { return a.Code == b.Code && slices.Equal(a.Args, b.Args) }
-		if got := (Bundle{{Plan: p}}).HoldAdvice(); !slices.EqualFunc(got, c.want, isSame) {
+		if got := (Bundle{{Plan: p}}).HoldAdvice(nil); !slices.EqualFunc(got, c.want, isSame) {
 			t.Errorf("%s:\n got %s\nwant %s", name, got, c.want)
 		}
 	}

@@ -51,8 +51,8 @@ func TestNoPassOrdersItemsAfterThePermissions(t *testing.T) {
 	exceptions := []string{
 		"guard.AddDepartures",         // It adds no edge.
 		"order.AwaitNewAccess",        // It needs the holds, and itself omits an edge that would close a cycle.
+		"order.AwaitNewIndexes",       // It has the same check for cycles.
 		"guard.ShowVersionsOfDeleted", // It adds no edge.
-		"order.CodeAfterGrants",       // It completes order.AwaitNewAccess, with the same check for cycles.
 	}
 	var found []string
 	for _, p := range passes[indexOf("order.AwaitPermissions"):] {
@@ -92,9 +92,8 @@ func TestEachPassFollowsThoseThatItNeeds(t *testing.T) {
 		{"cause.Trace", "order.MarkSupportingResources", "only a resource with an edit of its own is served"},
 		{"order.GroupChanges", "order.DeploymentsAfterRoutes", "a deployment would be tied to all that its routes used"},
 		{"order.DeploymentsAfterRoutes", "order.GroupWithUsers", "a deployment's unit has the routes that it deletes first"},
-		{"order.AwaitPermissions", "note.HeldRoutes", "the note names the changes that wait"},
+		{"order.AwaitPermissions", "note.WaitingRoutes", "the note names the changes that wait"},
 		{"note.MarkMovedItems", "note.Moves", "a moved resource that is replaced gets a note"},
-		{"order.AwaitNewAccess", "order.CodeAfterGrants", "a function's wait has a mark and a note, and needs no second edge"},
 		{"note.MarkMovedItems", "approve.HoldRolledBack", "a hold follows a resource to its new address"},
 		{"approve.HoldRolledBack", "note.LeftByRollback", "the note is about the holds that a revert ends"},
 		{"approve.HoldRolledBack", "approve.MarkRevert", "--yes must not delete what is held"},

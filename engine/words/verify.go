@@ -21,11 +21,11 @@ var (
 	BadReleaseUndone  = define("verify.undoing", "Going back is plain, so it is rolled back.")
 	BadReleaseIsLive  = define("verify.live", "It is still live, and nothing was deleted. A person must decide:")
 	BadAfterDeletes   = define("verify.after-deletes", "It is still live. It failed only after its deletes, so a person must decide.")
-	BadReleaseGoBack  = define("verify.go-back", "To review the way back:  %1")
+	BadReleaseGoBack  = define("verify.go-back", "To review the rollback:  %1")
 	BadReleaseGoOn    = define("verify.go-on", "To go on instead, deploy the fix with --end-hold %1")
 	BadReleaseOrFix   = define("verify.or-fix", "%1  # or deploy the fix to all its stacks, with --end-hold %2")
 	VerdictMayBeWrong = define("verify.may-be-wrong",
-		"If the verdict was wrong, deploy the same commit with --end-hold %1. To skip a broken test, add --allow-unguarded verify.")
+		"If the release is in fact good, deploy the same commit with --end-hold %1. To skip a broken test, add --allow-unguarded verify.")
 	BadReleaseStays   = define("verify.stays", "The release is bad, and is still live.")
 	BadReleaseIsFirst = define("verify.first", "The release is bad, and stays, because there is no earlier one. Deploy a fix.")
 	AlarmMustRecover  = define("verify.must-recover", "The alarm %1 fires since an earlier release, and must be quiet when this watch ends.")
@@ -54,7 +54,7 @@ var (
 			"To skip a broken test, add --allow-unguarded verify.")
 	UnverifiedAfterDeletes = define("verify.none-after-deletes",
 		"The release is not verified since its deletes. Nothing was rolled back, and the next deploy verifies it again.")
-	VerdictNotStored      = define("verify.not-stored", "The verdict could not be stored: %1")
+	VerdictNotStored      = define("verify.not-stored", "The result of the verification could not be stored: %1")
 	VerificationTaken     = define("verify.taken", "A rollback has taken over this release, so the deploy has stopped. It deleted nothing.")
 	VerificationTakenLate = define("verify.taken-late", "A rollback has taken over this release after its deletes, so the deploy has stopped.")
 	VerificationStopped   = define("verify.stopped", "Run %1 was only verifying %2, so this rollback has taken its lock. That deploy stops.")

@@ -35,6 +35,7 @@ func (rn *Runner) findBadRelease(ctx context.Context, p *Proposal) error {
 		ended = append(ended, p.PlanSet.Selection.Asked.EndHolds...)
 	}
 	staysHeld := slices.ContainsFunc(live, func(h plan.Hold) bool { return !slices.Contains(ended, h.Release) })
+	p.flags = rn.Flags()
 	p.badLive = nil
 	p.missingStacks = missing
 	if staysHeld || len(missing) > 0 {
@@ -54,7 +55,7 @@ func (p *Proposal) checkNoBadRelease() error {
 	if len(p.missingStacks) > 0 {
 		lines = append(lines, words.HoldNeedsStacks.With(workspace.ShortList(p.missingStacks)))
 	}
-	return workspace.Blocked("%s", append(lines, plan.TwoWays(p.badLive)...).Lines())
+	return workspace.Blocked("%s", append(lines, plan.TwoWays(p.badLive, p.flags)...).Lines())
 }
 
 // takeVerifyingLocks ends the verification of the release that a rollback is about to undo. A plan takes no lock, so that
