@@ -99,6 +99,7 @@ type partialStory struct {
 	files      shop
 	edits      int      // makes each value new
 	rolledBack []string // the runs, whose holds the next whole deploy ends
+	isHeld     bool
 }
 
 func (s *partialStory) play() {
@@ -159,7 +160,12 @@ func (s *partialStory) deployEdits() {
 		s.files.name = s.edits
 	}
 	inv := s.checkOutFiles()
-	switch s.random.IntN(4) {
+	kind := s.random.IntN(4)
+	if s.isHeld { // Only a whole commit deploys.
+		kind = 0
+	}
+	s.isHeld = false
+	switch kind {
 	case 0:
 		s.mustExit(s.endingHolds(s.approved(inv)), deploy.ExitDone)
 	case 1:
@@ -215,6 +221,7 @@ func (s *partialStory) mustExit(args []string, wanted ...int) (exit int) {
 // rollBackTo rolls a run back with --yes, and then with the approvals that are left. written has the release's names.
 func (s *partialStory) rollBackTo(before map[string]string, run string, written []string) {
 	s.rolledBack = append(s.rolledBack, run)
+	s.isHeld = true
 	back := command.ReleaseRollback(run)
 	earlierCalls := len(s.cloud.Log())
 	exit := s.mustExit(back.Args(), deploy.ExitDone, deploy.ExitBlocked)

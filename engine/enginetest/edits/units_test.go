@@ -82,7 +82,7 @@ func (a unitApp) template() string {
   Left: {Type: AWS::SSM::Parameter, Properties: {Name: left, Type: String, Value: !Ref News}}
   Right: {Type: AWS::SSM::Parameter, Properties: {Name: right, Type: String, Value: !Ref News}}
   Cluster: {Type: AWS::ECS::Cluster}
-  Task: {Type: AWS::ECS::TaskDefinition, Properties: {Family: shop, ContainerDefinitions: [{Name: app, Image: image-%[5]d, Memory: 128}]}}
+  Task: {Type: AWS::ECS::TaskDefinition, Properties: {Family: shop, ContainerDefinitions: [{Name: app, Image: "app:image-%[5]d", Memory: 128}]}}
   Canary: {Type: AWS::ECS::Service, Properties: {ServiceName: canary, Cluster: !Ref Cluster, TaskDefinition: !Ref Task}}
   Web: {Type: AWS::ECS::Service, Properties: {ServiceName: web, Cluster: !Ref Cluster, TaskDefinition: !Ref Task}}
   Loose: {Type: AWS::SSM::Parameter, Properties: {Name: loose, Type: String, Value: loose-%[6]d}}
