@@ -24,6 +24,11 @@ func (w *requestWorld) outlastWait(template string) {
 	w.timeout = 25 * time.Minute
 }
 
+// crashTasks makes the new tasks of each service stop again and again.
+func (w *requestWorld) crashTasks() {
+	w.Cloud.AddFault(awssim.Fault{Operation: "ListTasks", Kind: awssim.NeverReady, Times: -1})
+}
+
 // S24
 func TestTheEndOfAWaitStartsNoRollbackWhileECSWatches(t *testing.T) {
 	for _, configuration := range []string{rollsBackItself, "Strategy: BLUE_GREEN, BakeTimeInMinutes: 30"} {
@@ -46,12 +51,13 @@ func TestTheEndOfAWaitStartsNoRollbackWhileECSWatches(t *testing.T) {
 }
 
 // S24
-func TestTheEndOfAWaitRollsAnUnwatchedServiceBack(t *testing.T) {
+func TestTheEndOfAWaitRollsAnUnwatchedCrashLoopBack(t *testing.T) {
 	for _, configuration := range []string{"Strategy: ROLLING, DeploymentCircuitBreaker: {Enable: true, Rollback: false}",
 		"DeploymentCircuitBreaker: {Enable: false, Rollback: true}"} {
 		t.Run(configuration, func(t *testing.T) {
 			inRequestWorld(t, func(w *requestWorld) {
 				w.outlastWait(serviceWith("v1", configuration))
+				w.crashTasks()
 				w.deploy(serviceWith("v2", configuration), deploy.ExitError, asWorkflow)
 				w.wantSent("CancelResourceRequest", 1)
 				w.wantSent("UpdateResource", 2)
@@ -74,6 +80,7 @@ func TestAWatchedServiceIsRolledBackAfterARealFailure(t *testing.T) {
 		inRequestWorld(t, func(w *requestWorld) {
 			const other = "  Other: {Type: AWS::ECS::Service, Properties: {Cluster: !Ref Cluster, TaskDefinition: !Ref Task}}\n"
 			w.outlastWait(serviceWith("v1", rollsBackItself) + other)
+			w.crashTasks()
 			w.Cloud.AddFault(awssim.Fault{Operation: "UpdateResource", Target: serviceType, Kind: awssim.Slow, Delay: 30 * time.Minute})
 			r := w.deploy(serviceWith("v2", rollsBackItself)+other, deploy.ExitError, asWorkflow)
 			if r.Rollback == nil {

@@ -31,13 +31,13 @@ const (
 	breaker  = "the circuit breaker was triggered"
 )
 
-// service returns a template whose service, Web, runs an image. edits are pairs of old and new text.
+// service returns a template whose service, Web, runs the image with a tag. edits are pairs of old and new text.
 func service(image string, edits ...string) string {
 	return strings.NewReplacer(edits...).Replace(`Resources:
   Cluster: {Type: AWS::ECS::Cluster}
   Task:
     Type: AWS::ECS::TaskDefinition
-    Properties: {Family: web, ContainerDefinitions: [{Name: web, Image: ` + image + `, Memory: 128}]}
+    Properties: {Family: web, ContainerDefinitions: [{Name: web, Image: "web:` + image + `", Memory: 128}]}
   Web:
     Type: AWS::ECS::Service
     Properties: {ServiceName: web, Cluster: !Ref Cluster, TaskDefinition: !Ref Task, DesiredCount: 2}

@@ -44,7 +44,7 @@ Resources:
   Cluster: {Type: AWS::ECS::Cluster}
   Task:
     Type: AWS::ECS::TaskDefinition
-    Properties: {Family: web, ContainerDefinitions: [{Name: web, Memory: 128, Image: !Ref Image}]}
+    Properties: {Family: web, ContainerDefinitions: [{Name: web, Memory: 128, Image: !Sub "web:${Image}"}]}
   Service: {Type: AWS::ECS::Service, Properties: {Cluster: !Ref Cluster, TaskDefinition: !Ref Task}}`
 	fixByHand := func(w rollbackWorld) {
 		w.Must(w.Cloud.Do(awssim.Action{Op: "CreateResource", Params: map[string]any{

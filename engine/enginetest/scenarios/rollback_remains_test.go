@@ -97,8 +97,8 @@ func TestARepeatedRollbackSucceedsOnceTheReleasesValueIsGone(t *testing.T) {
 func TestAValueThatAWSShowedBeforeTheReleaseIsNotTheReleases(t *testing.T) {
 	testtool.Long(t)
 	withBadRelease(t, func(w *badRelease) {
-		w.deploysGood(restStage("ThrottlingRateLimit: 1"))
-		w.releases(restStage("DataTraceEnabled: false"), restStage("DataTraceEnabled: true, ThrottlingRateLimit: 1"))
+		w.deploysGood(restStage("CacheTtlInSeconds: 1"))
+		w.releases(restStage("DataTraceEnabled: false"), restStage("DataTraceEnabled: true, CacheTtlInSeconds: 1"))
 		w.rollsBack(deploy.ExitDone)
 	})
 }
@@ -139,11 +139,11 @@ func TestANumberGoesBackIfItsUnitIsTheDefault(t *testing.T) {
 }
 
 // S31
-func TestADeployThatDropsAnHTTPAPIsThrottleHasACaveat(t *testing.T) {
+func TestADeployThatDropsAnHTTPAPIsThrottleIsBlocked(t *testing.T) {
 	testtool.Long(t)
 	withBadRelease(t, func(w *badRelease) {
 		w.deploysGood(httpStage("DefaultRouteSettings: {ThrottlingBurstLimit: 5}"))
-		w.wantSays(w.deploys(deploy.ExitDone, httpStage("")), words.FieldSticky, words.RemovalIgnored)
+		w.wantSays(w.deploys(deploy.ExitBlocked, httpStage("")), words.LimitStays)
 		exit, _ := w.try(0, "drift", "shop", "--detailed-exitcode")
 		w.want("the exit code of drift", exit, "0")
 	})
@@ -166,7 +166,7 @@ func TestARollbackLeavesTheParameterGroupOfAnUpgrade(t *testing.T) {
 		t.Run(group, func(t *testing.T) {
 			withBadRelease(t, func(w *badRelease) {
 				const host, groupType = "!GetAtt Db.Endpoint.Address", "AWS::RDS::DBParameterGroup"
-				w.releases(database("Group", 16)+api("good", host), database(group, 17)+api("bad", host), c.approval, "Group")
+				w.releases(database("Group", 16)+api("good", host), database(group, 17)+api("bad", host), c.approval, "Group", "--allow-unguarded", "Db")
 				upgraded := w.objects(groupType)[0].ID
 				w.rollsBack(deploy.ExitDone)
 				w.wantGoodCode()
@@ -269,7 +269,11 @@ func TestARollbackSaysIfAnImageHasNoFixedTag(t *testing.T) {
 		t.Run(image, func(t *testing.T) {
 			withBadRelease(t, func(w *badRelease) {
 				w.releases(webService(image, ""), webService("web:2", ""))
-				out := w.rollsBack(deploy.ExitDone)
+				exit := deploy.ExitDone
+				if isMoving {
+					exit = deploy.ExitBlocked
+				}
+				out := w.rollsBack(exit)
 				w.want("the caveat", testtool.Says(out, words.RollbackMovingTag.With("Web", image)), fmt.Sprint(isMoving))
 				w.want("the doubt", testtool.Says(out, words.EarlierCodeIsInDoubt.With("Web")), fmt.Sprint(isMoving))
 			})
