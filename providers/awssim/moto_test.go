@@ -130,7 +130,6 @@ var motoDisagrees = map[string]string{
 		"resets only the session; moto clears the description too",
 	"a role that is in no profile cannot be removed from one": "the model lists NoSuchEntity; moto crashes with a 500",
 	"profiles of a role that is not there":                    "the model lists NoSuchEntity; moto answers an empty list",
-	"a marker that no page gave is invalid":                   "moto crashes with a 500",
 	"role tags are set, replaced whatever their case, removed, and listed page by page": "IAM's tag keys " +
 		"are not told apart by case; TagRole of moto adds a second key",
 	"an inline policy with a principal is malformed": "identity policies have no principal; moto does not look",
