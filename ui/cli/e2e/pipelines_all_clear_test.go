@@ -96,10 +96,12 @@ func (s *shop) liveThroughAlarm() {
 	s.has("Prod", live{checkout: "slow", mailer: "hotfix", logDays: 30, search: wholeSearch})
 
 	// Later, an alarm fires. The operator sees it on the first screen, and rolls production back with a reason.
+	s.laptop.exits(0, "status") // The first screen starts from the cached store, which may have a lock that has gone.
 	s.setAlarm("Prod-errors", "ALARM")
 	ui := s.laptop.terminal(120, 40)
 	ui.command("reclaim")
 	ui.shows(">✗ Prod", "ALARM Api/Errors, since this release", release.commit[:8]+"  Edit  test")
+	ui.hides("cached copy")
 	ui.key("Z", "earlier code", "drops index by-customer")
 	ui.answersAfter("D", "W")
 	ui.shows("Your reason")
