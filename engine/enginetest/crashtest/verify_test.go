@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"os"
 	"slices"
+	"strings"
 	"testing"
 
 	"reclaim/engine/enginetest/testtool"
@@ -66,6 +67,11 @@ func (w *simWorld) killBadRelease() {
 	points := w.passed()
 	points = points[slices.Index(points, duringTest):]
 	t.Log(points)
+	// The stacks store the verdict side by side, so the last can be about to commit before the first has.
+	ofVerdict := points[:slices.Index(points, "before-release@-#1")]
+	mayPrecedeVerdict := func(point string) bool {
+		return point == duringTest || (slices.Contains(ofVerdict, point) && strings.HasPrefix(point, "before-commit@"))
+	}
 
 	unjudged, judged := 0, 0
 	for _, point := range points {
@@ -77,8 +83,8 @@ func (w *simWorld) killBadRelease() {
 		if len(w.heldRuns()) > 0 {
 			judged++
 		} else {
-			if judged > 0 {
-				t.Fatal("an earlier kill has left a hold, and this one has not")
+			if !mayPrecedeVerdict(point) {
+				t.Fatal("the verdict was stored, but nothing is held")
 			}
 			unjudged++
 			w.wantRelease(badDelay, topics)
