@@ -11,9 +11,9 @@ import (
 	"reclaim/engine/plan"
 )
 
-// This file repeats the test after a release's deletes. For example, a release drops a topic that a function still
-// publishes to by name. The first test passes, because the topic still exists. Without a second one, the next release
-// would fail its test, and take the blame.
+// This file verifies a release once more after its deletes. For example, a release drops an index that a function still
+// queries. The test passes and the alarms stay quiet, because the index is removed last. Without a second verification,
+// the deploy would exit 0, and the next release would take the blame.
 //
 // The stacks clean up one after another, so only the last run still has its lock. That run stores the verdict, which
 // holds all stacks of the command.
@@ -26,8 +26,8 @@ func (d *deployment) deletedSince(first int) bool {
 	})
 }
 
-// testAfterDeletes ends the run's clean-up. If it is the last, and any has deleted something, it runs the test.
-func (d *deployment) testAfterDeletes(ctx context.Context, hasDeleted bool) {
+// verifyAfterDeletes ends the run's clean-up. If it is the last, and any has deleted something, it repeats the checks.
+func (d *deployment) verifyAfterDeletes(ctx context.Context, hasDeleted bool) {
 	v := d.req.Verification
 	if v == nil {
 		return
@@ -37,11 +37,10 @@ func (d *deployment) testAfterDeletes(ctx context.Context, hasDeleted bool) {
 	}
 	isLast := v.uncleaned.Add(-1) == 0
 	hasPassed := v.Verdict() != nil && v.Verdict().IsGood
-	if !isLast || !hasPassed || !v.hasDeleted.Load() || v.Test == nil {
+	if !isLast || !hasPassed || !v.hasDeleted.Load() {
 		return
 	}
 	again := &Verification{Checks: v.Checks, first: v.first}
-	again.Stacks = nil
 	if d.halt.draining() == "" {
 		stop := again.start(ctx)
 		d.underVerdict(ctx, again, func() { d.runChecks(ctx, again) })
