@@ -138,7 +138,7 @@ func newDeployLog(v record.View, all map[record.StackID][]record.Run, deploys []
 		}
 		for _, stack := range a.pending {
 			if own := a.runIn(stack); hasFailed || (own != nil && own.WentLive()) {
-				a.findSuccessors(stack, l.attempts[i+1:])
+				a.findSuccessors(stack, l.runs[stack], l.attempts[i+1:])
 			} else {
 				a.findContinuation(stack, l.attempts[i+1:])
 			}
@@ -227,19 +227,21 @@ func (a *attempt) runIn(stack record.StackID) *record.Run {
 }
 
 // findSuccessors adds the later attempts that continue what a has left unfinished in one stack to a.retries or
-// a.corrections. After a successful hotfix, only a retry continues the attempt.
-func (a *attempt) findSuccessors(stack record.StackID, later []*attempt) {
+// a.corrections. While a successful hotfix is live, only a retry continues the attempt. runs are those of the stack.
+func (a *attempt) findSuccessors(stack record.StackID, runs []record.Run, later []*attempt) {
 	own := a.runIn(stack)
 	if own != nil && !own.HasStoppedShort() {
 		return
 	}
 	onlyDeletesLeft := own != nil && own.IsSuccessfulDeploy()
-	hasHotfix := false
+	var hotfixes []string
+	isAmongHotfixes := func(run *record.Run) bool { return slices.Contains(hotfixes, run.ID) }
 	for _, next := range later {
 		run := next.runIn(stack)
 		if run == nil {
 			continue
 		}
+		hasHotfix := len(hotfixes) > 0 && slices.ContainsFunc(deploysInEffect(before(runs, run)), isAmongHotfixes)
 		isRetry := next.repeats(a)
 		switch {
 		case onlyDeletesLeft: // A delete can fail for weeks, and each new release then runs the same template again.
@@ -266,7 +268,9 @@ func (a *attempt) findSuccessors(stack record.StackID, later []*attempt) {
 		if isFinished(run) && !isHotfix && (isRetry || next.covers(a)) {
 			return
 		}
-		hasHotfix = hasHotfix || (isFinished(run) && !isRetry)
+		if isFinished(run) && !isRetry {
+			hotfixes = append(hotfixes, run.ID)
+		}
 	}
 }
 

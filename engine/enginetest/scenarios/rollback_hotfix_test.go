@@ -19,7 +19,7 @@ import (
 
 // These tests check that a rollback returns to a state that has run, whatever partial deploys lie between (S24).
 
-var hotfixStories = flags.Int("hotfix-stories", 8, "the number of stories in TestASuccessfulRollbackEndsInAStateThatHasRun")
+var hotfixStories = flags.Int("hotfix-stories", 10, "the number of stories in TestASuccessfulRollbackEndsInAStateThatHasRun")
 
 // versions has the number of the last edit of each resource in an app of two stacks. The stack data has the parameters Mode and
 // Cache. The stack api has a copy of Mode, and the functions Api and Worker, each version of which needs a grant of its own.
