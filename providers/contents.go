@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"reclaim/engine/model/resource"
-	"reclaim/providers/aws/holding"
+	"reclaim/providers/aws/contents"
 )
 
 // Count implements resource.Counter.
@@ -13,5 +13,5 @@ func (c *Cloud) Count(ctx context.Context, typ string, key resource.Key) resourc
 	if c.aws == nil || !isKnown {
 		return resource.DataCount{}
 	}
-	return holding.Count(ctx, c.aws, typ, schema.Physical(key))
+	return contents.Count(ctx, c.aws, typ, schema.Physical(key))
 }

@@ -10,7 +10,7 @@ import (
 )
 
 // noteOthersRelease warns that an update overwrites code which somebody else has released. Teams often release code
-// with another tool, and then need an entry under ignore:. That entry would not hold back an edit in the template, so
+// with another tool, and then need an entry under ignore:. That entry would not stop an edit in the template, so
 // it is suggested only if there is no edit.
 func (s *Subject) noteOthersRelease(it *plan.Item) {
 	schema := s.Provider.Schema()

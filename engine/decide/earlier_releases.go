@@ -150,7 +150,7 @@ func otherSpellings(target *record.Record, schema *resource.Schema, attr string,
 	return spellings
 }
 
-// correctForNewObject restores the corrected values that KeepDeployed held back, if a new object is created anyway.
+// correctForNewObject restores the corrected values that KeepDeployed left out, if a new object is created anyway.
 func (s *Subject) correctForNewObject() {
 	if len(s.corrected) == 0 || s.Finding != nil {
 		return

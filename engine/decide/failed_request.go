@@ -180,7 +180,7 @@ func (s *Subject) RemediesForFailure() words.Messages {
 }
 
 // noteRemedy says what the run does about the record's failed request. An item without a remedy stays an update, and
-// only its run ends as blocked. A blocked item would hold back the rest of the plan, which may have the fix (S61).
+// only its run ends as blocked. A blocked item would stop the rest of the plan, which may have the fix (S61).
 func (s *Subject) noteRemedy(it *plan.Item) {
 	remedy := s.Remedy(it)
 	if (remedy == ForceDeployment || remedy == Resend) && s.FinishRepeatsFailure() {

@@ -88,7 +88,7 @@ func (sh *Shared) ignoresCodeOf(version *template.Resource) bool {
 }
 
 // servesOnlyStage reports whether an API has one stage, without a canary, and no other deployment serves that stage. Nobody
-// can then be holding an edit back from one stage while trying it on another.
+// can then be keeping an edit from one stage while trying it on another.
 func (sh *Shared) servesOnlyStage(deployment *template.Resource) bool {
 	schema := deployment.Schema
 	stage := schema.Copies.Stage

@@ -62,7 +62,7 @@ func (s *Subject) withRetained(ctx context.Context) (*Subject, error) {
 }
 
 // checkRetainedExists reads the retained data, key or job beside which the plan would create a new object. If somebody
-// has deleted the retained object since, it must not hold that create back.
+// has deleted the retained object since, it must not block that create.
 func (s *Subject) checkRetainedExists(ctx context.Context, tombstone *record.Tombstone) error {
 	schema := s.Provider.Schema()
 	isNew := s.Wanted && s.Record == nil && s.adopt == nil && s.Look.Object() == nil

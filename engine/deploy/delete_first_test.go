@@ -306,7 +306,7 @@ func TestAnEndpointStaysWithTheRouteTableOfASubnetThatCannotMove(t *testing.T) {
 	}
 }
 
-// S61: what is held back names the item that is left out, so that one must give its own reason and not point back.
+// S61: what waits names the item that is left out, so that one must give its own reason and not point back.
 func TestAnItemThatHoldsBackItsDependencySaysWhyItIsLeftOut(t *testing.T) {
 	testtool.Concurrent(t)
 	app := func(edit, name string) string {

@@ -86,7 +86,7 @@ func endMoveRun(ctx context.Context, env Env, lock record.Lock, result words.Mes
 }
 
 // reportDeparture reports the result of a resource that moves to another stack. The move happened before the run began,
-// unless it was held back.
+// unless it had to wait.
 func (d *deployment) reportDeparture(it *plan.Item) {
 	t := &task{activeRun: d.activeRun, planned: it, gen: it.Gen, approvals: d.approvalsOf(it)}
 	end := ends(event.Done, words.RunMoved.With(it.ID, it.MovesTo))

@@ -25,7 +25,7 @@ func logChain(n int, link string) string {
 	return text
 }
 
-// wantParallelReads holds back reads that find an object until n are under way.
+// wantParallelReads delays reads that find an object until n are under way.
 func (h *hookedType) wantParallelReads(t *testing.T, n int32) {
 	var arrived atomic.Int32
 	all := make(chan struct{})

@@ -20,7 +20,7 @@ import (
 // stays in use (S24).
 func (f *failedRun) skipStepsOfObjectsInUse(r *Request) {
 	back := guard.PartialRollback{Items: r.Plan.Items, Records: f.records, Undone: []string{f.back.RolledBackRun}, RecordID: f.presentID}
-	for again := true; again; { // A skipped step holds back others, which may leave more in use.
+	for again := true; again; { // A skipped step delays others, which may leave more in use.
 		again = false
 		back.Runs = r.willRun()
 		for it, object := range back.Stripping() {
@@ -30,7 +30,7 @@ func (f *failedRun) skipStepsOfObjectsInUse(r *Request) {
 	}
 }
 
-// willRun returns a function that reports whether a step of an automatic rollback is approved and not held back.
+// willRun returns a function that reports whether a step of an automatic rollback is approved, and need not wait.
 func (r *Request) willRun() func(*plan.Item) bool {
 	approved := map[record.Ref]bool{}
 	for _, a := range r.Approvals {

@@ -25,7 +25,7 @@ import (
 // left to a person. Updates by earlier tries of the same release are undone. A delete is also skipped if the failed
 // run's plan did not list that object.
 
-// skips are the items that an automatic rollback leaves to a person, or that a run holds back for a reader.
+// skips are the items that an automatic rollback leaves to a person, or that a run delays for a reader.
 // The zero value skips nothing.
 type skips struct {
 	why map[record.Ref]words.Message
@@ -235,7 +235,7 @@ func (f *failedRun) skips() skips {
 	return s
 }
 
-// stopsGroup reports whether a skipped step must hold back the rest of its group. Like a blocked step, it does not keep an
+// stopsGroup reports whether a skipped step must delay the rest of its group. Like a blocked step, it does not keep an
 // alias or a stage from returning.
 func (f *failedRun) stopsGroup(skipped *plan.Item) bool {
 	isOtherEdit := func(it *plan.Item) bool {

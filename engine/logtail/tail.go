@@ -191,7 +191,7 @@ func (t *Tail) readerOf(ctx context.Context, stack record.StackID) (resource.Log
 func (t *Tail) nextGroup() *group {
 	now := t.env.Now()
 	if !t.caughtUp {
-		// The group that is furthest behind holds back the events of all others.
+		// The group that is furthest behind delays the events of all others.
 		return first(t.inFirstPass(), func(a, b *group) int { return a.cursor.position.Compare(b.cursor.position) })
 	}
 	due := lists.Filter(t.groups, func(g *group) bool { return !g.isRetired && !g.retryAt.After(now) })

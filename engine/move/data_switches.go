@@ -21,7 +21,7 @@ type Switch struct {
 	New []record.Address // more than one if the successor is ambiguous
 	// Leaves is set if the old resource is no longer in its template.
 	Leaves bool
-	// Auxiliary is set if the old resource holds only supporting data, such as logs. No change is held back for it.
+	// Auxiliary is set if the old resource holds only supporting data, such as logs. No change waits for it.
 	Auxiliary bool
 	// Unsure is set if the only evidence is that a resource in use is removed and another of its type is added.
 	Unsure bool

@@ -21,7 +21,7 @@ func IsPartOf(schema *resource.Schema, access []exposure.Change, id, typ string)
 func (i *Item) IsPart() bool { return i.Removal && i.Serves != "" && i.Order != DeleteFirst }
 
 // WaitingParts returns the parts that stay because their data stays. The data stays if its removal is blocked or not
-// approved, or waits for a dependent whose change is. A waiting part holds back no other removal, or a kept bucket's
+// approved, or waits for a dependent whose change is. A waiting part delays no other removal, or a kept bucket's
 // policy would keep every role and distribution that it mentions.
 func (p *Plan) WaitingParts(approved func(*Item) bool) map[*Item]bool {
 	parts := lists.Where(p.Items, (*Item).IsPart)

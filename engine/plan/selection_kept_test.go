@@ -51,7 +51,7 @@ func TestARevokeThatHasToStayWaitsWithoutItsDependents(t *testing.T) {
 	}
 }
 
-// S98: without its approval, the revoke would hold back the earlier code.
+// S98: without its approval, the revoke would delay the earlier code.
 func TestARollbacksRevokeIsNotStalledByABlockedUser(t *testing.T) {
 	p := &Plan{Verb: VerbRollback, Items: []Item{updateOf("Policy", withMarks(Marks{KeepsFor: []string{"Worker"}, OnlyTakesAway: true})), blockedOf("Worker")}}
 	if stalled := p.Stalled(); len(stalled) > 0 {

@@ -84,8 +84,8 @@ func (p *Plan) Remover() func(record.Ref) *Item {
 // Waiting returns the approved items of a deploy that must not run yet, each mapped to the logical ID that it waits
 // for.
 //
-// A blocked or unapproved item holds back its dependents, the rest of its Group, and the resources that exist only to
-// support it. It may also hold back deletes; see DelaysDeletes.
+// A blocked or unapproved item delays its dependents, the rest of its Group, and the resources that exist only to
+// support it. It may also delay deletes; see DelaysDeletes.
 func (p *Plan) Waiting(approved func(*Item) bool) map[*Item]string {
 	return p.waitingFor(p.leftOut(approved), approved)
 }
@@ -109,8 +109,8 @@ func (p *Plan) waitingFor(leftOut []*Item, approved func(*Item) bool) map[*Item]
 			stopped = append(stopped, it)
 		}
 	}
-	// A stopped item holds back the items that wait for it. Those items are appended to stopped, so that the loop also
-	// holds back their waiters.
+	// A stopped item delays the items that wait for it. Those items are appended to stopped, so that the loop also
+	// delays their waiters.
 	for i := 0; i < len(stopped); i++ {
 		cause := stopped[i]
 		by := cause.ID
@@ -165,7 +165,7 @@ func (p *Plan) firstDeclined(stopped []*Item, approved func(*Item) bool) *Item {
 	return cmp.Or(lists.Filter(unticked, func(it *Item) bool { return waiting[it] == "" })...)
 }
 
-// ties indexes the relationships through which one item can hold back another.
+// ties indexes the relationships through which one item can delay another.
 type ties struct {
 	waiters    map[*Item][]*Item  // for each item, the items that cannot run without it
 	groups     map[string][]*Item // for each group, its members
@@ -221,7 +221,7 @@ func (t ties) lastDeletes(starts func(*Item) bool) []*Item {
 	return lists.Filter(t.removals, func(it *Item) bool { return !slices.ContainsFunc(t.deletedFor[it.Ref()], starts) })
 }
 
-// WhyWaiting explains why item i is held back. by is the logical ID that Waiting returned for the item.
+// WhyWaiting explains why item i waits. by is the logical ID that Waiting returned for the item.
 func (p *Plan) WhyWaiting(i *Item, by string) words.Message {
 	succeeds := slices.ContainsFunc(i.Succeeds, func(ref record.Ref) bool { return ref.ID == by })
 	switch {

@@ -186,7 +186,7 @@ func (m *maker) isOnlyNamedAfter(user, dependency record.Ref) bool {
 
 // keepsDependency reports whether a retained resource keeps a rollback from removing one of its dependencies. A
 // version goes with its function, as in a deploy. SAM retains every version, so a new function would
-// otherwise stay, and hold back the function that it has replaced.
+// otherwise stay, and delay the function that it has replaced.
 func (m *maker) keepsDependency(retained, dependency record.Ref) bool {
 	r := m.State.Generation(retained)
 	goesWithParent := state.IsVersionOf(r.Type, r.Key, m.State.Generation(dependency))

@@ -32,7 +32,7 @@ type commandTerminal struct {
 
 func (commandTerminal) IsFullScreen() bool { return false }
 
-// Lend takes the progress off the terminal, and holds back the command's output until use returns.
+// Lend takes the progress off the terminal, and buffers the command's output until use returns.
 func (t commandTerminal) Lend(ctx context.Context, use func(signin.Console) error) error {
 	if t.command.Err() != nil {
 		return signin.ErrWithdrawn
@@ -51,7 +51,7 @@ func (t commandTerminal) Lend(ctx context.Context, use func(signin.Console) erro
 	return err
 }
 
-// An outputGate holds back a command's output while a sign-in has the terminal. Writers never wait for the sign-in, so
+// An outputGate buffers a command's output while a sign-in has the terminal. Writers never wait for the sign-in, so
 // a run continues.
 type outputGate struct {
 	pausesProgress atomic.Bool // redraws are skipped, because held redraws would pile up

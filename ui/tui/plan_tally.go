@@ -21,8 +21,8 @@ import (
 type tally struct {
 	all, ticked int
 	needYou     int // blocked, or not ticked until the user does that
-	waiting     int // ticked, but held back
-	inPart      int // some resources are sent, and the others are not ticked or held back
+	waiting     int // ticked, but not ready
+	inPart      int // some resources are sent, and the others wait or are not ticked
 }
 
 // counted looks only at what is not sent, which keeps a tick quick in a large plan.

@@ -30,7 +30,7 @@ func (r *PlanSet) checkReadersSwitch(producer *Step, runs func(*Step, *plan.Item
 			continue
 		}
 		reader, change := r.ChangeOfReader(read.Use)
-		if change == nil { // The run holds the item back.
+		if change == nil { // The run delays the item.
 			continue
 		}
 		if obstacle := reader.ObstacleTo(change, runs); obstacle != nil {

@@ -25,7 +25,7 @@ func (p *Proposal) checkMovesAnswered() error {
 }
 
 // UnansweredMove returns a suspected move between two of the plans' stacks, if the create is approved and the delete is
-// not. Within one stack, the run would just hold back the create. But a run cannot see another stack's approvals, so no
+// not. Within one stack, the run would just delay the create. But a run cannot see another stack's approvals, so no
 // stack may start (S67).
 func UnansweredMove(plans plan.Bundle, approves func(record.StackID, *plan.Item) bool) (_ record.Move, found bool) {
 	leavesOutDelete := func(stack record.StackID, id string) bool {

@@ -137,7 +137,7 @@
 //     release is not treated as data loss.
 //   - A run that stops early has deleted nothing but routes, unless all its creates and updates were done. No exported
 //     output refers to an object that the run deleted.
-//   - While a resource is held back by a withheld approval, no other resource stops using an object that both were to
+//   - While a resource is delayed by a withheld approval, no other resource stops using an object that both were to
 //     stop using.
 //   - A change made outside Reclaim is drift. A deploy undoes the change if the template sets the property. Otherwise
 //     the change remains, and is still reported as drift.

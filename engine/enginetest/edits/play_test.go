@@ -248,7 +248,7 @@ func grantsFor(change *prepare.Change) plan.Approvals {
 	return approvals
 }
 
-// withhold returns the grants without those for one replacement, if that is the mishap, and the resource that is held back so.
+// withhold returns the grants without those for one replacement, if that is the mishap, and the resource that waits for it.
 func withhold(m mishap, change *prepare.Change, approvals plan.Approvals) (given plan.Approvals, held string) {
 	replacements := plan.Approvals{}.Lacking(change.Plan, plan.ApprovalReplace)
 	if m.kind != withheld || len(replacements) == 0 {

@@ -143,7 +143,7 @@ func (pl *player) checkNotExported(p *process, deleted object) {
 	}
 }
 
-// checkHeldWhole checks that nothing has moved away from a resource that the one which is held back was to leave too.
+// checkHeldWhole checks that nothing has moved away from a resource that the one which waits was to leave too.
 func (pl *player) checkHeldWhole(held string, t template, result runner.Result) {
 	if held == "" || len(pl.tried) != 2 {
 		return

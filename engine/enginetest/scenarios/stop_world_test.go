@@ -31,7 +31,7 @@ const (
 	refusalTime = 40 * time.Second
 )
 
-// A stopWorld stops a run at the moment when AWS refuses a call. Until then, it holds back the bystander's change.
+// A stopWorld stops a run at the moment when AWS refuses a call. Until then, it delays the bystander's change.
 type stopWorld struct {
 	world
 	flags     command.Run

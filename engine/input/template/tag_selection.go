@@ -12,7 +12,7 @@ import (
 var cloudFormationTag = lazy.Regexp(`aws:cloudformation:(stack-name|stack-id|logical-id)`)
 
 // warnOfTagSelection warns if a property selects resources by one of CloudFormation's tags, as a backup plan or a
-// policy's condition can. AWS accepts such a selection, which then silently matches nothing. A backup is held back instead,
+// policy's condition can. AWS accepts such a selection, which then silently matches nothing. A backup is blocked instead,
 // because nobody would notice until a restore is needed (S78).
 func (e *evaluation) warnOfTagSelection(r *Resource, property *node, v result) {
 	if !e.warns || property.key == r.Schema.TagParam {

@@ -15,7 +15,7 @@ import (
 
 // This file connects the planner to package movecheck. A move gives an existing resource another logical ID or stack.
 // For example, if the template renames the table Orders to Sales, the plan would create an empty table and delete the
-// old one. movecheck suspects a move there, suggests --move, and holds back the changes that would lose data (S67).
+// old one. movecheck suspects a move there, suggests --move, and delays the changes that would lose data (S67).
 
 // MarkSuspectedMoves flags the items that may be moves. It also sets d.Confirmed and d.Implied to further moves that
 // must be applied. If there are any, the planner discards this plan, and plans again with those moves.

@@ -1,8 +1,8 @@
 // Package movecheck flags plan items that may be renames or moves, or whose dependents would leave data behind. It
-// holds back the changes that would lose that data (S67, S74). It uses only its [Input], and reads neither AWS nor the
+// delays the changes that would lose that data (S67, S74). It uses only its [Input], and reads neither AWS nor the
 // store.
 //
-// Start at [Input.MarkSuspectedMoves] in moves.go, which suggests moves and holds back their removals and creates.
+// Start at [Input.MarkSuspectedMoves] in moves.go, which suggests moves and delays their removals and creates.
 // starts_empty.go handles dependents that switch to a new resource, and switched_settings.go handles switches that show
 // only in individual properties. jobs.go handles schedules and subscriptions, revisions.go handles revisions, such as
 // Lambda versions, and imported.go handles trials.

@@ -24,7 +24,7 @@ import (
 //
 // The "ends" of a move are its removed item and its new item. own always has the items of the stack being planned.
 
-// MarkSuspectedMoves flags the items that may be renames or moves, and holds back the changes that would lose their objects or
+// MarkSuspectedMoves flags the items that may be renames or moves, and delays the changes that would lose their objects or
 // data (S67, S74).
 func (in *Input) MarkSuspectedMoves(items []plan.Item) {
 	own := in.indexItems(items)
@@ -359,7 +359,7 @@ func (in *Input) hintAtMoves(items []plan.Item, own itemsByAddress) {
 	}
 }
 
-// awaitDecision holds back the targets of a suggested move of data until the user accepts or rejects the move. Once a
+// awaitDecision delays the targets of a suggested move of data until the user accepts or rejects the move. Once a
 // target exists, no plan could suggest the move again, and the only remaining option would abandon the data (S74).
 func (in *Input) awaitDecision(own itemsByAddress, old *plan.Item, targets ...record.Address) {
 	if !in.isWorthWaitingFor(in.address(old.ID)) {

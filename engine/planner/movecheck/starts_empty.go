@@ -180,7 +180,7 @@ func (in *Input) usersAmong(own itemsByAddress, used *plan.Item) []*plan.Item {
 	return own.among(users...)
 }
 
-// waitFor holds items back until the removal of old is approved.
+// waitFor makes items wait until the removal of old is approved.
 func waitFor(old *plan.Item, items []*plan.Item) {
 	for _, it := range items {
 		if !it.Removal && it.CanRun() && !slices.Contains(it.Succeeds, old.Ref()) {

@@ -21,7 +21,7 @@ import (
 // deployment serves every route. Whatever a route uses, such as its path or function, is still deleted last.
 
 // DeploymentsAfterRoutes puts each new deployment after the changes and route deletes of its API. An old deployment that gets
-// its callers back waits for the changes too. A blocked delete holds back no deployment.
+// its callers back waits for the changes too. A blocked delete delays no deployment.
 func DeploymentsAfterRoutes(d *pass.Draft) {
 	items := d.Plan.Items
 	getsCallers := func(it *plan.Item) bool {

@@ -13,7 +13,7 @@ import (
 	"reclaim/engine/words"
 )
 
-// This file holds back the edits that would force a forbidden change (S61). For example, the Auto Scaling group Web has
+// This file delays the edits that would force a forbidden change (S61). For example, the Auto Scaling group Web has
 // a guard against updates, and the user edits the image in its launch template (the "source"). The edit would create a
 // new version, which Web would then have to use, and no later edit could bring the old version number back. So the
 // launch template's update is grouped with Web's, and waits too.

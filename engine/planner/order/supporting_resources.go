@@ -16,7 +16,7 @@ import (
 // function's role and that role's policies (S61).
 //
 // The two edits may belong together: new code stops reading a table, and the policy drops the permission. If the
-// function's update is held back, the policy's update must wait too. Serves is not set if the supported resource has no
+// function's update waits, the policy's update must wait too. Serves is not set if the supported resource has no
 // edit of its own, and changes only because another resource does.
 func MarkSupportingResources(d *pass.Draft) {
 	updates := lists.Where(d.Plan.Items, func(it *plan.Item) bool {

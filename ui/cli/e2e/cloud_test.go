@@ -13,7 +13,7 @@ import (
 	"reclaim/providers/awssim"
 )
 
-// cloud is a simulated cloud whose answers a test can hold back.
+// cloud is a simulated cloud whose answers a test can delay.
 type cloud struct {
 	sim   *awssim.Server
 	front *httptest.Server // nil until listen

@@ -34,7 +34,7 @@ func (w *world) fourStacks() {
 
 var deployFour = []string{"deploy", "out", "--yes", "--scope", scope}
 
-// threeUnderWay starts a command, and returns once the cloud holds back its answer to three calls of an operation.
+// threeUnderWay starts a command, and returns once the cloud delays its answer to three calls of an operation.
 func (w *world) threeUnderWay(operation string, args ...string) (p *process, release func()) {
 	w.t.Helper()
 	release = w.stall(operation)

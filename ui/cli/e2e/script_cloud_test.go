@@ -126,7 +126,7 @@ func meanwhile(ts *testscript.TestScript, _ bool, args []string) {
 	during(ts, args[0], args[1], args[3:], func(*os.Process) { ts.Check(ts.Exec("sh", "-c", args[2])) })
 }
 
-// during runs a command and calls do while the cloud holds back the answer to an operation.
+// during runs a command and calls do while the cloud delays the answer to an operation.
 func during(ts *testscript.TestScript, code, operation string, command []string, do func(*os.Process)) {
 	cloud := cloudOf(ts)
 	before, release := cloud.sent(operation), cloud.stall(operation)

@@ -332,7 +332,7 @@ func (e *Entry) Marks() Text { return uncheckedCounts(e.Unreadable, e.Unverified
 const Follows = "follows"
 
 // Status says what keeps an entry from running, or what it follows from. Its Row is for where room is short.
-// waitsFor returns the ID that holds a resource back, or "".
+// waitsFor returns the ID that delays a resource, or "".
 func (e *Entry) Status(waitsFor func(*Entry) string) Text {
 	waiting := lists.Filter(e.Resources(), func(part *Entry) bool { return waitsFor(part) != "" })
 	if e.Kind == OneEdit { // That one part waits for another is no news.

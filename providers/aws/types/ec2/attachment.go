@@ -120,7 +120,7 @@ func (k gatewayKind) checkSwap(c resource.Change) error {
 	return nil
 }
 
-// awaitDetached returns a Fill that holds an attach back until the last gateway has left, which takes a VPN gateway minutes.
+// awaitDetached returns a Fill that delays an attach until the last gateway has left, which takes a VPN gateway minutes.
 func (k gatewayKind) awaitDetached(c *api.Client) func(context.Context, value.Map) (value.Map, error) {
 	return func(ctx context.Context, params value.Map) (value.Map, error) {
 		last, err := describe(ctx, c, k.read(), wire.Pick(params, []string{"VpcId"}))

@@ -1,11 +1,11 @@
-// Package holding counts the data in buckets, tables, log groups, image repositories and queues.
+// Package contents counts the data in buckets, tables, log groups, image repositories and queues.
 //
 // A count of zero permits a delete without an approval for data, so it must be a proof (S25). For example, DynamoDB
 // updates a table's ItemCount about every six hours, and a table that got its first item an hour ago still reports 0.
 // Only a consistent scan shows that item. docs/dev/aws.md has the source of each rule.
 //
 // The responses may contain object keys, stream names and item keys. None leaves this package, and package trace omits them.
-package holding
+package contents
 
 import (
 	"cmp"
