@@ -3,7 +3,7 @@
 #end
 #if npm pnpm yarn uv pip
 - uses: actions/setup-node@v5
-  with: {node-version: 24, package-manager-cache: false}
+  with: {node-version: 26, package-manager-cache: false}
 - name: Install the app's dependencies
   working-directory: __LOCK_FOLDER__
   run: |

@@ -17,7 +17,7 @@
   stage: deploy
   # The including file's scripts, caches and variables must not reach a job that has AWS credentials.
   inherit: {default: [tags], variables: false}
-  image: node:24
+  image: node:26
   id_tokens:
     AWS_ID_TOKEN: {aud: sts.amazonaws.com}
   before_script:
