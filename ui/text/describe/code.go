@@ -98,7 +98,7 @@ func (c Change) isNewArchive() bool {
 	if !isContent(c.Field.Path) || c.Drift {
 		return false
 	}
-	old, new := sides(c.Field)
+	old, new := c.sides()
 	oldKey, newKey := c.archiveKeys()
 	sameBucket := old.Get("S3Bucket").String() == new.Get("S3Bucket").String()
 	return sameBucket && oldKey != newKey && hash().MatchString(oldKey) && hash().MatchString(newKey)
@@ -140,7 +140,7 @@ func (s *Stack) withEarlierCode(changes []Change) []Change {
 }
 
 func (c Change) archiveKeys() (oldKey, newKey string) {
-	old, new := sides(c.Field)
+	old, new := c.sides()
 	oldKey, _ = old.Get("S3Key").Str()
 	newKey, _ = new.Get("S3Key").Str()
 	return oldKey, newKey

@@ -61,7 +61,7 @@ func (c Change) withOtherEdits(warnings mentions, isCovered func(edit) bool) men
 
 // droppedIndexes names the indexes that a change removes from a table. Queries of such an index fail at once.
 func droppedIndexes(c Change) mentions {
-	old, new := sides(c.Field)
+	old, new := c.sides()
 	if !c.isIndexEdit() || new.Kind() == value.Unknown {
 		return nil
 	}
@@ -94,7 +94,7 @@ func majorUpgrade(c Change, service, engine string) mentions {
 	if c.Field.Path != "EngineVersion" && c.Field.Path != "ElasticsearchVersion" {
 		return nil
 	}
-	old, new := sides(c.Field)
+	old, new := c.sides()
 	from, knowsOld := old.Str()
 	to, knowsNew := new.Str()
 	if !knowsOld || !knowsNew {

@@ -29,7 +29,7 @@ type edit struct {
 // edits takes a change apart. Unless all is set, equal parts are left out and switched-off parts come first. The move of
 // a list item is an edit of its own, and comes after the edits of values.
 func (c Change) edits(all bool) []edit {
-	old, new := sides(c.Field)
+	old, new := c.sides()
 	var out, moves []edit
 	var add func(e edit)
 	add = func(e edit) {

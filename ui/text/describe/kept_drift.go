@@ -81,6 +81,6 @@ func (c Change) hasPlainSides() bool {
 		text, isScalar := v.Str()
 		return isScalar && !v.Sensitive() && isShort(text)
 	}
-	old, new := sides(c.Field)
+	old, new := c.sides()
 	return isPlain(old) && isPlain(new)
 }

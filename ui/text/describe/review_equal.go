@@ -92,7 +92,7 @@ func (e *Entry) changeKey(tags map[string]bool) sameChange {
 	}
 	var values []byte
 	for _, c := range slices.Concat(e.changes, BlockedFields(it.Fields)) {
-		old, new := sides(c.Field)
+		old, new := c.sides()
 		values = fmt.Appendf(values, "%q %t %x %x", c.Field.Path, c.Drift, value.Digest(old), value.Digest(new))
 	}
 	key.values = string(values)
@@ -121,7 +121,7 @@ func (c Change) isTagEdit() bool {
 func tagEdit(changes []Change) string {
 	var edits []string
 	for _, c := range lists.Filter(changes, Change.isTagEdit) {
-		old, new := sides(c.Field)
+		old, new := c.sides()
 		if !IsSet(old) {
 			old = value.Value{}
 		}
