@@ -26,6 +26,8 @@ type Verdict struct {
 	Why    words.Message // if it has failed
 	// Hold names the hold that a bad verdict has started, or is "".
 	Hold string
+	// Alarms is that hold's record.BadVerdict.Alarms.
+	Alarms []string
 	// IsTaken is set if a rollback has taken one of the release's locks.
 	IsTaken bool
 	// FollowsDeletes is set if the release had passed before its clean-up.
@@ -77,6 +79,7 @@ func (v *Verification) decide(verdict Verdict) {
 	switch {
 	case verdict.IsBad && v.Holds && len(v.runs) > 0:
 		verdict.Hold = cmp.Or(v.HoldName, v.first)
+		verdict.Alarms = lists.Unique(lists.Without(append(v.firingCauses(), verdict.alarm), ""))
 		err = v.storeBad(verdict)
 	case verdict.IsGood && v.offersLocks.Load():
 		err = v.amendRuns(func(_ *deployment, run *record.Run) { run.Verifying = false })
@@ -93,8 +96,7 @@ func (v *Verification) decide(verdict Verdict) {
 
 // storeBad stores a bad verdict in the runs that have a part of the release, or in all if none has. The caller holds v.mu.
 func (v *Verification) storeBad(verdict Verdict) error {
-	bad := &record.BadVerdict{Hold: verdict.Hold, At: v.Clock.Now().UTC(), Why: verdict.Why.String()}
-	bad.Alarms = lists.Unique(lists.Without(append(v.firingCauses(), verdict.alarm), ""))
+	bad := &record.BadVerdict{Hold: verdict.Hold, At: v.Clock.Now().UTC(), Why: verdict.Why.String(), Alarms: verdict.Alarms}
 	all := slices.Collect(maps.Keys(v.runs))
 	hasRelease := func(d *deployment) bool { return d.part.HasChanges() || d.owes.watch }
 	for _, d := range lists.Or(lists.Filter(all, hasRelease), all) {

@@ -25,7 +25,7 @@ var (
 	BadReleaseGoOn    = define("verify.go-on", "To go on instead, deploy the fix with --end-hold %1")
 	BadReleaseOrFix   = define("verify.or-fix", "%1  # or deploy the fix to all its stacks, with --end-hold %2")
 	VerdictMayBeWrong = define("verify.may-be-wrong",
-		"If the test or alarm was wrong, deploy the same commit with --end-hold %1. To skip a broken test, add --allow-unguarded verify.")
+		"If the test or alarm was wrong, deploy the same commit with --end-hold %1. To skip that check, add %2.")
 	BadReleaseStays   = define("verify.stays", "The release is bad, and is still live.")
 	BadReleaseIsFirst = define("verify.first", "The release is bad, and stays, because there is no earlier one. Deploy a fix.")
 	AlarmMustRecover  = define("verify.must-recover", "The alarm %1 fires since an earlier release, and must be quiet when this watch ends.")

@@ -6,6 +6,7 @@ import (
 
 	"reclaim/engine/app/prepare"
 	"reclaim/engine/deploy"
+	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -19,6 +20,7 @@ type BadRelease struct {
 	Rollback      command.Invocation
 	Why           words.Message
 	hold, command string
+	alarms        []string // see record.BadVerdict
 }
 
 // LeftLive says that a person must decide, and why.
@@ -27,7 +29,7 @@ func (b *BadRelease) LeftLive(doubts ...words.Message) words.Messages {
 }
 
 func (b *BadRelease) waysOut() words.Messages {
-	return words.Messages{words.BadReleaseGoBack.With(b.command), words.BadReleaseGoOn.With(b.hold), words.VerdictMayBeWrong.With(b.hold)}
+	return words.Messages{words.BadReleaseGoBack.With(b.command), words.BadReleaseGoOn.With(b.hold), plan.AdviceOnWrongVerdict(b.hold, b.alarms)}
 }
 
 func (v *verification) hasFailed() bool { return v.shared().Verdict().HasFailed() }
@@ -87,7 +89,7 @@ func (rn *Runner) conclude(ctx context.Context, v *verification, ended []*StackR
 
 // badRelease returns the way back from a release that a verdict has held.
 func (rn *Runner) badRelease(v *verification, verdict *deploy.Verdict) *BadRelease {
-	bad := &BadRelease{Rollback: command.ReleaseRollback(verdict.Hold), hold: verdict.Hold, Why: verdict.Why}
+	bad := &BadRelease{Rollback: command.ReleaseRollback(verdict.Hold), hold: verdict.Hold, alarms: verdict.Alarms, Why: verdict.Why}
 	if v.HoldName != "" { // The failed fix must go back too; see plan.TwoWays.
 		bad.Rollback.Targets = []string{v.heldStack, verdict.Hold}
 	}
