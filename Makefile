@@ -1,7 +1,7 @@
 # Needs Go, git and make. race needs a C compiler too; tests that need tmux, moto or the aws CLI say so when they skip.
 
 export GO   ?= go
-GORELEASER  := github.com/goreleaser/goreleaser/v2@v2.17.0
+GORELEASER  := github.com/goreleaser/goreleaser/v2@v2.20.6
 VERSION     := $(shell awk -F '"' '/^const version = / { print $$2 }' main.go)
 
 # The first run compiles each of these. To use a copy that you have installed: make lint GOLANGCI=golangci-lint
