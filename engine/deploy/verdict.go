@@ -82,7 +82,10 @@ func (v *Verification) decide(verdict Verdict) {
 		verdict.Alarms = lists.Unique(lists.Without(append(v.firingCauses(), verdict.alarm), ""))
 		err = v.storeBad(verdict)
 	case verdict.IsGood && v.offersLocks.Load():
-		err = v.amendRuns(func(_ *deployment, run *record.Run) { run.Verifying = false })
+		err = v.amendRuns(func(_ *deployment, run *record.Run) {
+			run.Verifying = false
+			run.CleanUpUnverified = true // until the run ends
+		})
 	}
 	switch {
 	case errors.Is(err, record.ErrStale):
@@ -112,6 +115,7 @@ func (v *Verification) offerLocks() {
 	v.offersLocks.Store(true)
 	err := v.amendRuns(func(_ *deployment, run *record.Run) {
 		run.Verifying = true
+		run.CleanUpUnverified = v.FollowsDeletes
 		run.Basis.NeedsWatch = true
 	})
 	if err != nil && v.Verdict() == nil { // A bad verdict could not be stored either.

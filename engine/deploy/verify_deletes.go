@@ -41,6 +41,7 @@ func (d *deployment) verifyAfterDeletes(ctx context.Context, hasDeleted bool) {
 		return
 	}
 	again := &Verification{Checks: v.Checks, first: v.first}
+	again.FollowsDeletes = true
 	if d.halt.draining() == "" {
 		stop := again.start(ctx)
 		d.underVerdict(ctx, again, func() { d.runChecks(ctx, again) })
@@ -52,6 +53,7 @@ func (d *deployment) verifyAfterDeletes(ctx context.Context, hasDeleted bool) {
 	}
 	d.watchPassed = false
 	d.owesVerdict = true
+	d.followsDeletes = true
 	if verdict == nil {
 		return
 	}

@@ -2,10 +2,12 @@ package words
 
 // The test of a release.
 var (
-	TestRuns         = define("verify.runs", "Before any delete, a deploy of the whole stage tests the release: %1")
-	TestFailed       = define("verify.failed", "The test exited %1.")
-	TestKilled       = define("verify.killed", "A signal ended the test.")
-	TestNeedsWhole   = define("verify.needs-whole", "This deploy is not tested, because it sends only a part of its stage. Alarms still count.")
+	TestRuns       = define("verify.runs", "Before any delete, a deploy of the whole stage tests the release: %1")
+	TestFailed     = define("verify.failed", "The test exited %1.")
+	TestKilled     = define("verify.killed", "A signal ended the test.")
+	TestNeedsWhole = define("verify.needs-whole", "This deploy is not tested, because it sends only a part of its stage. Alarms still count.")
+	TestAwaitsRest = define("verify.awaits-rest",
+		"What was sent is live, and is not tested, because a change was left out. The deploy that sends the rest runs the test.")
 	TestStillOwed    = define("verify.still-owed", "An earlier release has not passed its test. Only a deploy of the whole stage runs that test.")
 	DeleteAwaitsTest = define("verify.delete-waits", "kept until a deploy of the whole stage has passed the test")
 	TestTimedOut     = define("verify.timed-out", "The test did not end within %1.")
@@ -28,7 +30,8 @@ var (
 		"If the test or alarm was wrong, deploy the same commit with --end-hold %1. To skip that check, add %2.")
 	BadReleaseStays   = define("verify.stays", "The release is bad, and is still live.")
 	BadReleaseIsFirst = define("verify.first", "The release is bad, and stays, because there is no earlier one. Deploy a fix.")
-	AlarmMustRecover  = define("verify.must-recover", "The alarm %1 fires since an earlier release, and must be quiet when this watch ends.")
+	AlarmMustRecover  = define("verify.must-recover",
+		"The alarm %1 fires since an earlier release, and must be quiet when this watch ends, unless you pass --allow-unguarded.")
 )
 
 // Why going back is not plain.

@@ -74,7 +74,7 @@ func (s *series) unheldVerdict() []string {
 		return nil
 	}
 	said := s.holds.Only(words.BadReleaseStays, words.BadReleaseIsFirst, words.ReleaseUnverified, words.UnverifiedAfterDeletes,
-		words.VerificationTaken, words.VerificationTakenLate)
+		words.TestAwaitsRest, words.VerificationTaken, words.VerificationTakenLate)
 	return lists.Map(said, words.Message.String)
 }
 

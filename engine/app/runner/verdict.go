@@ -42,6 +42,13 @@ func (v *verification) isPostponed() bool {
 	return verdict != nil && verdict.Awaits != ""
 }
 
+// wasPrevented reports whether the test has not run, because one of some runs has left out a change.
+func (v *verification) wasPrevented(started []*StackRun) bool {
+	isBlocked := func(r *StackRun) bool { return r.Result.Exit == deploy.ExitBlocked && !r.Outdated }
+	isUntested := v != nil && v.Test != nil && v.HasChanges() && v.Verdict() == nil
+	return isUntested && slices.ContainsFunc(started, isBlocked)
+}
+
 // hasLastWord reports whether the verdict says what is live and what comes next, instead of each stack's result.
 func (v *verification) hasLastWord() bool {
 	return v.hasFailed() && (v.Verdict().Hold != "" || v.Verdict().IsTaken)
@@ -59,11 +66,14 @@ func (v *verification) decidesHolds(p *Proposal, rest *prepare.Selection) bool {
 // conclude adds to the result of the runs what the verdict means.
 func (rn *Runner) conclude(ctx context.Context, v *verification, ended []*StackRun, ran *Ran) {
 	started := lists.Filter(ended, (*StackRun).hasRun)
+	if v.wasPrevented(started) {
+		ran.Holds = slices.Insert(ran.Holds, 0, words.TestAwaitsRest.With())
+	}
 	if !v.hasFailed() || len(started) == 0 {
 		return
 	}
 	verdict := v.Verdict()
-	followsDeletes := verdict.FollowsDeletes || v.isCleanedUp
+	followsDeletes := verdict.FollowsDeletes || v.FollowsDeletes
 	switch {
 	case verdict.IsTaken && followsDeletes:
 		*ran = Ran{Holds: words.Messages{words.VerificationTakenLate.With()}, IsJudged: true}
