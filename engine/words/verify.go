@@ -43,7 +43,7 @@ var (
 	DoubtLoses      = define("verify.doubt-loses", "- Going back would lose data of %1.")
 	DoubtPartial    = define("verify.doubt-partial", "- %1 cannot go back with --yes alone.")
 	DoubtReturned   = define("verify.doubt-returned", "- %2 has returned to the templates of %1, as in a revert. Going back would undo that revert.")
-	DoubtUnverified = define("verify.doubt-unverified", "- It replaced %1, which has not passed its own verification.")
+	DoubtUnverified = define("verify.doubt-unverified", "- It replaced %1, which has not passed its own verification. To undo that too:  %2")
 	DoubtFiring     = define("verify.doubt-firing", "- %1 already fired when it began, so what it replaced may be no better.")
 	DoubtFollowsBad = define("verify.doubt-follows-bad", "- The bad release %1 was still live when it began.")
 	DoubtNotAllowed = define("verify.doubt-not-allowed", "- This command's flags allow no rollback.")

@@ -13,6 +13,7 @@ import (
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
 	"reclaim/engine/release"
+	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
@@ -62,8 +63,14 @@ func (rn *Runner) doubtsAboutTarget(ctx context.Context, r *StackRun) words.Mess
 	switch {
 	case target < 0:
 		return nil
-	case runs[target].Basis.NeedsWatch && !runs[target].WatchPassed:
-		return words.Messages{words.DoubtUnverified.With(runs[target].ID)}
+	case isUnverified(runs, target):
+		oldest := target
+		for isUnverified(runs, record.TargetBefore(runs, oldest)) {
+			oldest = record.TargetBefore(runs, oldest)
+		}
+		back := command.ReleaseRollback(runs[oldest].ID)
+		back.Targets = []string{r.Part.Plan.Stack.Name, runs[oldest].ID}
+		return words.Messages{words.DoubtUnverified.With(runs[target].ID, rn.Command(back))}
 	case hadSame(runs[target]):
 		return nil
 	}
@@ -71,6 +78,11 @@ func (rn *Runner) doubtsAboutTarget(ctx context.Context, r *StackRun) words.Mess
 		return words.Messages{words.DoubtReturned.With(runs[i].ID, r.Step.Path)}
 	}
 	return nil
+}
+
+// isUnverified reports whether there is a run at an index, and it has not passed the verification that it needed.
+func isUnverified(runs []record.Run, at int) bool {
+	return at >= 0 && runs[at].Basis.NeedsWatch && !runs[at].WatchPassed
 }
 
 // Doubts says why the proposal of a rollback must not run unasked. It is empty if going back is plain.
