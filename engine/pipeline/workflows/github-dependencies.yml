@@ -12,11 +12,11 @@
     npm ci
     #end
     #if pnpm
-    corepack enable
+    npm install --global --force --ignore-scripts corepack@0.36.0
     pnpm install --frozen-lockfile
     #end
     #if yarn
-    corepack enable
+    npm install --global --force --ignore-scripts corepack@0.36.0
     yarn install --frozen-lockfile
     #end
     #if uv

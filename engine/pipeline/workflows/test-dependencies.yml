@@ -2,11 +2,11 @@
 npm ci --ignore-scripts
 #end
 #if test-pnpm
-corepack enable
+npm install --global --force --ignore-scripts corepack@0.36.0
 pnpm install --frozen-lockfile --ignore-scripts
 #end
 #if test-yarn
-corepack enable
+npm install --global --force --ignore-scripts corepack@0.36.0
 case $(yarn --version) in
   1.*) yarn install --frozen-lockfile --ignore-scripts ;;
   *) yarn install --immutable --mode=skip-build ;;

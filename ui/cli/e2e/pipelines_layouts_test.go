@@ -80,13 +80,15 @@ func (p *teamProject) previewWithContext() {
 	p.hasTables(0)
 }
 
+// installsCorepack matches the call of npm that provides pnpm and Yarn, which Node.js 26 lacks.
+const installsCorepack = `[ "$1 $2 $3 $4 ${5%@*}" = "install --global --force --ignore-scripts corepack" ]`
+
 // useEachInstaller keeps the lock file in the root. Each stand-in installs the program that the app's command needs.
 func (p *teamProject) useEachInstaller() {
 	const makeEnvironment = `mkdir -p .venv/bin && ln -s "$(command -v sh)" .venv/bin/app-python`
 	const install = " && mkdir infra/node_modules"
 	p.setUp()
-	p.standIn("corepack", `[ "$*" = enable ]`)
-	p.standIn("npm", `[ "$*" = ci ]`+install)
+	p.standIn("npm", installsCorepack+` && exit; [ "$*" = ci ]`+install)
 	p.standIn("pnpm", `[ "$*" = "install --frozen-lockfile" ] && [ -f pnpm-lock.yaml ]`+install)
 	p.standIn("yarn", `[ "$*" = "install --frozen-lockfile" ] && [ -f yarn.lock ]`+install)
 	p.standIn("uv", `[ "$1 $2" = "sync --locked" ] && `+makeEnvironment+install)

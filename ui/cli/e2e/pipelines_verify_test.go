@@ -95,7 +95,6 @@ func (p *teamProject) installWithoutScripts() {
 	write(p.t, p.laptop.dir, "reclaim.yaml", verifyLine+"stacks: {audit: {template: app.json}}\n")
 	write(p.t, p.laptop.dir, "app.json", `{"Resources": {`+logGroupJSON("Audit", "audit", 1)+`}}`)
 	p.setUp()
-	p.standIn("corepack", `[ "$*" = enable ]`)
 	p.standIn("python3", `[ "$1" = -c ] && exit; `+makeEnvironment+` && cp "$(command -v venv-pip)" .venv/bin/pip`)
 	yarn := func(version, options string) string {
 		return `[ "$1" = --version ] && echo ` + version + ` && exit; [ "$*" = "install ` + options + `" ]` + install
@@ -118,6 +117,7 @@ func (p *teamProject) installWithoutScripts() {
 			folder = p.laptop.dir
 		}
 		lock := write(p.t, folder, c.lockFile, "{}")
+		p.standIn("npm", installsCorepack)
 		p.standIn(c.tool, c.script)
 		write(p.t, p.laptop.dir, "smoke.sh", c.smoke+" && echo smoke passes")
 		write(p.t, p.laptop.dir, "app.json", `{"Resources": {`+logGroupJSON("Audit", "audit", c.days)+`}}`)
