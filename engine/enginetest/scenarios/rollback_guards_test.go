@@ -49,14 +49,15 @@ func (w rollbackWorld) timesOf(operation string) []time.Time {
 	return lists.Map(requests, func(r awssim.Request) time.Time { return r.At })
 }
 
-func TestAlarmsAreReadFromBeforeTheFirstWriteUntilTheDeletes(t *testing.T) { // S80
+func TestAlarmsAreWatchedBeforeAndAfterTheDeletes(t *testing.T) { // S80
 	inRollbackWorld(t, func(w rollbackWorld) {
 		change := w.watched()
 		w.Cloud.AddFault(awssim.Fault{Operation: "DescribeAlarms", Kind: awssim.Throttled, Skip: 3})
 		w.apply(change, deploy.ExitDone)
 		reads, update, removal := w.timesOf("DescribeAlarms"), w.timesOf("SetTopicAttributes")[0], w.timesOf("DeleteTopic")[0]
 		last := reads[len(reads)-1]
-		if reads[0].After(update) || last.Sub(update) < 10*time.Minute || removal.Before(last) || len(reads) < 40 {
+		watchedTwice := removal.Sub(update) >= 10*time.Minute && last.Sub(removal) >= 10*time.Minute
+		if reads[0].After(update) || !watchedTwice || len(reads) < 80 {
 			w.Errorf("%d reads from %v to %v, the update at %v, the delete at %v", len(reads), reads[0], last, update, removal)
 		}
 	})
